@@ -19,7 +19,10 @@ import java.util.List;
  * other group leaders, and accepts those that match a fingerprint.
  */
 final class DescriptorFetch {
-    /** After a mass failure every node needs every descriptor, so directories may use 1/n of the send limit. */
+    /**
+     * Beyond their guaranteed number, responses about directories may use 1/{@value} of the send limit. After a mass
+     * failure every node needs every descriptor, which could otherwise use all of it.
+     */
     static final int SPARE_DIVISOR = 8;
 
     /** The number of responses per interval that are always allowed. */
@@ -34,7 +37,10 @@ final class DescriptorFetch {
     private final RateLimit responses;
     /** The fingerprints in the leader's last index for which this agent has no descriptor. */
     private List<Long> awaited = List.of();
-    /** All fingerprints in that index. Those of a partial directory never all match. */
+    /**
+     * All fingerprints in that index. A partial index includes {@link TreeMessage.Index#UNKNOWN}, which matches no
+     * descriptor, so {@link #withoutUnlisted} drops no group for it.
+     */
     private List<Long> indexed = List.of();
     /** When an index last listed more groups than this agent knew. */
     private long incompleteNanos = Long.MIN_VALUE / 2;
@@ -111,7 +117,10 @@ final class DescriptorFetch {
         groups.tree(groups.tree().with(withoutUnlisted(directory)));
     }
 
-    /** Applies the index once it is complete. Under churn no later one would arrive with nothing missing. */
+    /**
+     * Drops the groups that the last index does not list, once all that it lists have arrived. While groups keep
+     * changing, every index has a missing descriptor, so waiting for the next one would never drop them.
+     */
     private Directory withoutUnlisted(Directory directory) {
         List<Descriptor> listed = new ArrayList<>();
         for (int i = 0; directory.size() > indexed.size() && i < directory.size(); i++) {

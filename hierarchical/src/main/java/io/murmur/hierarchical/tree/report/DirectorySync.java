@@ -37,10 +37,11 @@ public final class DirectorySync {
         this.settings = settings;
     }
 
-    /** Returns the messages that carry what a report's {@code chain} digests, one per level. */
+    /** Returns the messages that describe this agent's chain from a level upwards, one per level. */
     public List<Message.Extension> above(int from, int reach, boolean whole) {
         KnownTree tree = groups.tree();
-        // a member that has never known the top would otherwise take a detached group for it
+        // A group that may have units above it states a height of 1. A member that has never known the top would
+        // otherwise take the group for the whole swarm.
         int height = groups.mayBeDetached() ? 1 : tree.top();
         List<Message.Extension> above = new ArrayList<>();
         for (int level = from; level <= tree.top(); level++) {
@@ -114,14 +115,16 @@ public final class DirectorySync {
         KnownTree tree = groups.tree();
         Descriptor known = tree.unit(unit.level());
         LocalGroup membership = groups.at(unit.level());
-        // a retired member's own leader may have led the unit, and moved their group to another
+        // Ignore the unit's leader if it describes another unit, unless it also leads a lower group of this agent. It
+        // may then have moved that group, and a retired member that ignored it would keep an outdated chain.
         if (membership != null
                 && membership.election().leader() == from
                 && membership.group() != unit.group()
                 && !follows(from, unit.level() - 1)) {
             return false;
         }
-        // a leader in contact with the unit overrides whatever a peer claimed before
+        // A leader that reaches the unit replaces even a newer descriptor, because a peer may have invented that one
+        // while no leader was known.
         boolean overrides = local.host().provesSenders() && above.reach() >= unit.level() && knowsLeader(unit.level());
         if (known == null || known.group() != unit.group() || unit.isAfter(known) || overrides) {
             tree = tree.with(groups.intern(unit));
@@ -129,11 +132,14 @@ public final class DirectorySync {
             TreeMessage later = new TreeMessage.Above(above.height(), above.reach(), above.whole(), known);
             reply.add(TreeCodec.wrap(later));
         }
-        // a sender that does not reach its top may have restarted, and not know the units above it
+        // Accept a lower tree only from a sender that reaches its top. Any other sender may have restarted, and not
+        // know the units above it.
         boolean lower = tree.top() > above.height() && above.reach() >= above.height();
         groups.tree(lower ? tree.upTo(above.height()) : tree);
         if (lower) {
-            groups.markUnconfirmed(true); // so may a group's leader; only its term shows that it leads the swarm
+            // Even a leader may have restarted and forgotten the units above it. The lower tree stays unconfirmed until
+            // that leader's term shows that it leads the swarm.
+            groups.markUnconfirmed(true);
         }
         if (membership != null) {
             groups.updateMembers(membership); // the unit may have new members
@@ -151,7 +157,8 @@ public final class DirectorySync {
         if (index.level() == 0 || !checkAuthority(from, index.level())) {
             return;
         }
-        // a group's new leader may have yet to fetch the directory, while its retired predecessor may lead the unit
+        // A unit's leader and its retired members keep their directory. The sender may be their group's new leader,
+        // which has yet to fetch it. Its index would empty the directory, and a leader would pass that on.
         LocalGroup membership = groups.at(index.level());
         if (membership != null && (membership.leads() || membership.isRetired())) {
             return;
@@ -165,6 +172,8 @@ public final class DirectorySync {
                 kept.add(known.at(i));
             }
         }
+        // A changed descriptor has a new fingerprint. The known directory stays until the missing descriptors arrive,
+        // so that their groups do not drop out meanwhile.
         if (missing.isEmpty() || known == null || known.unit() != index.unit()) {
             groups.tree(groups.tree()
                     .with(Directory.of(index.unit(), index.level(), kept).withPartial(partial)));

@@ -36,7 +36,7 @@ public final class LeaderDirectory {
     /** The number of members per interval that can always be sent indexes. */
     private static final int INDEXES_MAX = 6;
 
-    /** Non-voters are nodes only up to this number, which other trees need to confirm a group. */
+    /** A descriptor lists non-voters only until it has this many nodes, which other trees need to confirm the group. */
     private static final int NODES_MIN = 3;
 
     private final AgentContext local;
@@ -96,7 +96,10 @@ public final class LeaderDirectory {
         }
     }
 
-    /** Copies carry the mark, so that it outlasts this leader. */
+    /**
+     * Marks the directory as partial while this leader rebuilds it. Copies of the directory carry the mark, so that
+     * other members and the next leader do not call their answers complete.
+     */
     private void markPartial(LocalGroup membership) {
         Directory directory = groups.tree().directory(membership.level());
         if (directory != null && directory.isPartial() != membership.isRebuilding()) {
@@ -204,7 +207,8 @@ public final class LeaderDirectory {
             return;
         }
         Descriptor held = directory.find(group.group());
-        // a confirmed leader replaces another, whatever term that one claimed
+        // The descriptor of a confirmed new leader wins whatever its term. The listed leader could otherwise stay
+        // listed by claiming a high term.
         boolean replaces = held != null && local.host().provesSenders() && !Objects.equals(held.node(0), group.node(0));
         if (held == null || group.isAfter(held) || replaces) {
             groups.tree(groups.tree().with(directory.with(groups.intern(group))));
@@ -275,7 +279,7 @@ public final class LeaderDirectory {
         }
     }
 
-    /** Sends a member the index of each directory that it replicates. */
+    /** Sends a member the index of each directory of which it keeps a copy. */
     private void sendIndexes(int from, long member, Reply reply) {
         for (int level = Math.max(1, from); level <= groups.tree().replicatedLevel(from, member); level++) {
             Directory directory = groups.tree().directory(level);

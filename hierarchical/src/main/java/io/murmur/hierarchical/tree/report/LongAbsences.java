@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Tells the top leader when an absence last outlasted a split or a merge. Beside jobs, some group is always splitting or
- * merging, so the swarm may never be whole.
+ * Tells the top leader when an absence last took longer than a split or a merge. While ephemeral members come and go,
+ * some group is always splitting or merging, so waiting for a swarm without any absence might never end.
  */
 final class LongAbsences {
     private final long briefNanos;
@@ -32,7 +32,9 @@ final class LongAbsences {
         sinceNanos = next;
     }
 
-    /** Returns when an absence had last been long. A time without observations counts as an absence. */
+    /**
+     * Returns the last time at which an absence had lasted too long. A time without observations counts as an absence.
+     */
     long lastNanos(long nowNanos) {
         long oldestNanos = sinceNanos.values().stream().reduce(observedNanos, Math::min);
         return nowNanos - oldestNanos > briefNanos ? nowNanos : lastNanos;

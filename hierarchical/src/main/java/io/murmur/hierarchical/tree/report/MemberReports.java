@@ -27,7 +27,10 @@ public final class MemberReports {
     /** When the report arrived, or when the wait for it started. */
     private long[] reportedNanos = {};
 
-    /** Null until the first report arrives. Without its time, so that most members share one summary. */
+    /**
+     * The summary of each report, or null until the first arrives. Its time is in {@link #asOfMillis}, so that members
+     * with equal summaries share one object.
+     */
     private @Nullable Summary[] summaries = {};
 
     private long[] asOfMillis = {};
@@ -86,7 +89,10 @@ public final class MemberReports {
         return summary;
     }
 
-    /** Dates the reports of members forward that arrived since {@code sinceNanos}, and that still hold at a later time. */
+    /**
+     * Advances the time of the reports to {@code laterMillis}, for those of the given members that have reported since
+     * {@code sinceNanos}.
+     */
     void confirm(LongPredicate members, long sinceNanos, long laterMillis) {
         for (int row = 0; row < size; row++) {
             if (asOfMillis[row] < laterMillis && reportedNanos[row] >= sinceNanos && members.test(ids[row])) {
@@ -120,7 +126,7 @@ public final class MemberReports {
         return row >= 0 && summaries[row] != null && reportedNanos[row] >= sinceNanos;
     }
 
-    /** Drops the report of a member or group, so that its silence is not noticed. */
+    /** Drops the report of a member or group, so that it does not time out. */
     public void forget(long id) {
         retain(each -> each != id);
     }

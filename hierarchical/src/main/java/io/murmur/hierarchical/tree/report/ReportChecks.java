@@ -47,7 +47,10 @@ record ReportChecks(AgentContext local, LocalGroups groups, Summaries summaries)
         return false;
     }
 
-    /** Requires a majority of the listed nodes, not counting the former leader, which may have failed. */
+    /**
+     * Returns whether a claimant is confirmed as the group's new leader. That takes a majority of the listed nodes, not
+     * counting the former leader, which may have failed.
+     */
     private boolean succeeds(LeaderChecks.Claim claim, Descriptor listed) {
         List<Contact> known = witnesses(listed);
         int majority = (known.size() - 1) / 2 + 1;
@@ -55,7 +58,8 @@ record ReportChecks(AgentContext local, LocalGroups groups, Summaries summaries)
         if (checks.isOverdue(claim.claimant())) {
             return checks.count(claim, known) >= majority || outnumbers(claim, listed);
         }
-        // The nodes may all have left. The two checks then time out together, before the group does.
+        // Start the check of the listed leader now too. If all nodes have left, both checks then time out together,
+        // before the group is unlisted for not reporting.
         checks.confirms(rival(listed), known, known.size() / 2 + 1);
         return checks.confirms(claim, known, majority);
     }
@@ -64,7 +68,10 @@ record ReportChecks(AgentContext local, LocalGroups groups, Summaries summaries)
         return new LeaderChecks.Claim(listed.nodes().getFirst().id(), listed, null);
     }
 
-    /** Returns whether more nodes confirm the claimant than the listed leader, which may have taken the id first. */
+    /**
+     * Returns whether more nodes confirm the claimant than the listed leader. A new group is listed without a check, so
+     * the listed leader may be a liar that reported under the group's id first.
+     */
     private boolean outnumbers(LeaderChecks.Claim claim, Descriptor listed) {
         List<Contact> known = witnesses(listed);
         LeaderChecks checks = groups.leaderChecks();
@@ -78,7 +85,10 @@ record ReportChecks(AgentContext local, LocalGroups groups, Summaries summaries)
         return group.nodes().stream().limit(LeaderChecks.WITNESSES_MAX).toList();
     }
 
-    /** Returns the group that a report may remove from the directory, or 0: the sender's own, or a silent one. */
+    /**
+     * Returns the group that a report removes from the directory, or 0. If senders are proven, that group must be the
+     * sender's own or have stopped reporting, so that no member can unlist another's group.
+     */
     long replaced(TreeMessage.Report report, long from) {
         Directory directory = groups.tree().directory(report.level());
         Descriptor listed = directory == null ? null : directory.find(report.replaced());

@@ -8,9 +8,10 @@ final class ReportSchedule {
     /** A member reports at least once in this many intervals, which repairs whatever was lost. */
     static final int INTERVALS_MAX = 8;
 
-    /** A change is reported this often, so that one lost datagram does not hide it. */
+    /** A change is reported this many times, so that one lost datagram does not hide it. */
     private static final int REPEATS = 2;
 
+    /** The fingerprint of what the member had to report in the last interval. */
     private int content;
 
     /** The intervals since the content changed, or since it was last repeated. */
@@ -18,7 +19,7 @@ final class ReportSchedule {
 
     private boolean assumed;
 
-    /** Assumes that the leader has the next content already. The offset staggers the members' reports. */
+    /** Assumes that the leader already has what the next report would say. The offset staggers the members' reports. */
     void assumeReported(long offset) {
         assumed = true;
         intervals = (byte) (REPEATS + Math.floorMod(offset, INTERVALS_MAX));

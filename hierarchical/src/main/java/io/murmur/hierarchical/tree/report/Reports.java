@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reports {
     private static final long NEVER = Long.MIN_VALUE;
 
-    /** A change of load counts as news from this many thousandths on. */
+    /** Load is compared in steps of this many thousandths, so that a small change causes no report. */
     private static final int LOAD_STEP = 50;
 
     private final AgentContext local;
@@ -88,7 +88,8 @@ public final class Reports {
     public void updateDigest() {
         LocalGroup group = groups.at(0);
         if (group != null && group.leads()) {
-            // a member that is no voter gets no heartbeats, so nobody would notice its failure
+            // Heartbeats monitor only the voters. If the followers relied on the leader although the group has other
+            // members, nobody would notice when one of those fails.
             boolean monitors = local.roster().live()
                     <= group.election().configuration().members().size();
             boolean complete = monitors && !directories().leaderDirectory().hasNewLosses();
@@ -133,14 +134,20 @@ public final class Reports {
         }
     }
 
-    /** Extends the reach to the new top if the former has just split. Its leader founds and leads the new one. */
+    /**
+     * Extends the reach to the new top if the former top has just split. The former top's leader founds and leads the
+     * new one, so that is reachable too.
+     */
     public void extendReach(int formerTop) {
         if (reach >= formerTop && groups.tree().top() > formerTop) {
             reach = (byte) groups.tree().top();
         }
     }
 
-    /** Assumes that every leader is reachable, and has been for the hold-down period, and has this agent's report. */
+    /**
+     * Assumes a tree at rest: every leader has been reachable for the hold-down period, and this agent's leader has its
+     * report.
+     */
     public void assumeWhole() {
         reach = (byte) groups.tree().top();
         whole = true;
@@ -204,7 +211,10 @@ public final class Reports {
         groups.tree(groups.tree().knowing(kept));
     }
 
-    /** A node always reports, because only its reports show which directories it lacks. */
+    /**
+     * Returns whether a report can be skipped, because it would tell the leader nothing new. A node of the group always
+     * reports, because only its reports show which directories it lacks.
+     */
     private boolean isRedundant(LocalGroup membership, Contact leader, Summary own, long chain) {
         long state =
                 SplitMix64.mix(own.root(), leader.id(), membership.election().term());
@@ -212,7 +222,7 @@ public final class Reports {
         return !schedule.isDue(Long.hashCode(state ^ status))
                 && membership.digest() == TreeDigest.of(chain)
                 && groups.tree().replicatedLevel(0, local.id()) == 0
-                && !groups.hasLostGroups() // it must learn at once when a lost group is found
+                && !groups.hasLostGroups() // only a member that reports learns at once that one is found
                 && hellos.isAnswered();
     }
 
@@ -239,7 +249,8 @@ public final class Reports {
         Contact leader = membership.leader();
         boolean late =
                 membership.leaderlessNanos() > 2 * groups.settings().formation().reportNanos();
-        // a unit has probably removed a member that returns with an old configuration
+        // A member that returns to a unit has an old configuration, and has probably been removed. If it waited for an
+        // election as a voter does, its group would time out at the unit's leader.
         boolean returns = membership.level() > 0
                 && membership.election().term() > 0
                 && membership.election().lastLeader() == HardState.NO_MEMBER;
@@ -252,7 +263,10 @@ public final class Reports {
         return chosen == null || chosen.id() == local.id() ? null : chosen;
     }
 
-    /** The registrar is the first member to list a new job. */
+    /**
+     * Picks a peer to report to. An ephemeral member first tries the registrar, because the other members may not list
+     * it yet, and would reject its report.
+     */
     private @Nullable Member peer(boolean late) {
         return !late && local.self().ephemeral() && local.roster().isMixed()
                 ? local.roster().firstLasting()
@@ -288,7 +302,8 @@ public final class Reports {
         Member member =
                 report.self() == null && !groups.counts(from) ? local.roster().find(from) : null;
         if (member != null && member.address().equals(reply.to())) {
-            groups.heardFrom(from, report.group()); // any other member must first respond at its address
+            // Only a report from the listed address proves a member. Any other member must first respond there.
+            groups.heardFrom(from, report.group());
         }
         if (membership.isRetired()) {
             directories().leaderDirectory().nameLeader(membership);
@@ -307,7 +322,9 @@ public final class Reports {
         }
         long crossedNanos = local.nowNanos() - groups.settings().formation().reportNanos();
         if (self != null && summaries().reports(report.level()).merged(self.group(), crossedNanos)) {
-            return; // it has crossed the order, and would count the group's members twice
+            // The group sent this report before it received the order to merge. Recording the report would count its
+            // members twice.
+            return;
         }
         Summary clamped = report.summary().clampedTo(local.wallMillis());
         summaries().reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());

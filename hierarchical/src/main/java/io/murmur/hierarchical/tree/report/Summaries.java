@@ -88,7 +88,8 @@ public final class Summaries {
         Summary reported =
                 reports(0).sum(own, id -> id != local.id() && local.roster().isLive(id));
         int live = local.roster().live();
-        // an absence that is neither a lost group nor a dead member is one that a member is still accounting for
+        // A member that reports an absence although no group is lost still awaits some agent. That counts as a missing
+        // group, so that the count is partial.
         int unlisted = reported.absent() && !groups.hasLostGroups() ? 1 : 0;
         return new Summary(
                 live,
@@ -102,8 +103,9 @@ public final class Summaries {
     }
 
     /**
-     * Summarises a unit. Listed groups without a report count as missing. So do surplus voters in the configuration,
-     * because a new leader has yet to learn of some groups, and groups that have just been ordered to merge.
+     * Summarises a unit. These count as missing: listed groups without a report, groups that have just been ordered to
+     * merge, and voters beyond the number of listed groups. Such voters may lead groups that a new leader has yet to
+     * learn of.
      */
     private Summary unit(int level) {
         Directory directory = groups.tree().directory(level);
@@ -126,13 +128,13 @@ public final class Summaries {
                 .absentWith(directory != null && !directory.absent().isEmpty());
     }
 
-    /** Runs in each tick of the top leader. */
+    /** Records which groups report an absence. Runs in each tick of the top leader. */
     void observeAbsences(int top) {
         if (absences == null) {
             FormationSettings formation = settings.formation();
             absences = new LongAbsences(formation.orphanNanos() + formation.transitNanos(), local.nowNanos());
         }
-        // 0 is no group's id
+        // The id 0, which no group has, stands for the absences that this agent knows of itself.
         boolean own = groups.hasLostGroups() || local.roster().dead() > 0;
         LongStream absent = LongStream.concat(
                 own ? LongStream.of(0) : LongStream.empty(),
@@ -208,7 +210,10 @@ public final class Summaries {
         }
     }
 
-    /** A member that acknowledges heartbeats would have reported a change by now. */
+    /**
+     * Treats the last report of each member that acknowledges heartbeats as current, because the member would have
+     * reported a change. Skipped reports would otherwise make the summary look old.
+     */
     private void confirmSkipped(LocalGroup group) {
         long reportNanos = settings.formation().reportNanos();
         byLevel.getFirst()
