@@ -48,6 +48,13 @@ class FirstStepsIT {
         Map<String, String> printed = follow("docs/start/getting-started.md");
         assertContains("holding the lock", printed.get("./murmur lock backup -- echo holding the lock"));
         assertEquals("red\n", printed.get("./murmur ledger get colour --api http://127.0.0.1:7951"));
+    }
+
+    @Test
+    @Timeout(600)
+    @Tag("slow")
+    void plainAgents() throws Exception {
+        Map<String, String> printed = follow("docs/operate/plain-agents.md");
         assertEquals("hello\n", printed.get("./murmur get greeting --api http://127.0.0.1:7967"));
         assertContains("\"value\":\"hello\"", printed.get("curl http://127.0.0.1:7957/v1/entries/greeting"));
         assertContains("ada", printed.get("./murmur tree --api http://127.0.0.1:7957"));
