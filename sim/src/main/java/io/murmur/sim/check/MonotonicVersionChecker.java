@@ -1,5 +1,7 @@
 package io.murmur.sim.check;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -28,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MonotonicVersionChecker implements Checker {
     private static final int TRANSITIONS_MAX = 100_000;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final ViolationLog findings = new ViolationLog("versions never go back");
     private final Set<Transition> known = new HashSet<>();

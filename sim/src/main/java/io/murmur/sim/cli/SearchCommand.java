@@ -1,5 +1,7 @@
 package io.murmur.sim.cli;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
@@ -54,7 +56,6 @@ import picocli.CommandLine.Spec;
         exitCodeList = {"0:no scenario failed", "1:a scenario failed", "2:invalid command"})
 final class SearchCommand implements Callable<Integer> {
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int AGENTS_MAX = 100_000;
     private static final int THREADS_MAX = 1_024;
 

@@ -1,9 +1,9 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 /** The offset of each agent's wall clock from simulated time. Changes only between intervals. */
 final class Clocks {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
-
     private final long[] aheadNanos;
 
     /** The time that has passed without rounds. All clocks include it. */

@@ -1,5 +1,7 @@
 package io.murmur.sim.liar;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
@@ -19,7 +21,6 @@ final class Accusations {
     private static final int JOINT_ROUNDS = 40;
 
     private static final int INVENTED_PER_TURN = 2;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** An address at which no agent runs. */
     private static final Address NOWHERE = Population.address(Integer.MAX_VALUE);
 

@@ -1,5 +1,7 @@
 package io.murmur.sim.liar;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
@@ -23,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * They claim to hold no entry, and serve a false history, so that whatever a stale agent has seems deleted or unseen.
  */
 record FalseWatermark(GossipSettings settings) {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int STEPS = 8;
     private static final int VICTIMS = 16;
 

@@ -1,5 +1,7 @@
 package io.murmur.sim.liar;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -21,8 +23,6 @@ final class Impersonations {
     private static final int VICTIMS = 4;
     /** A start time before that of every agent. */
     private static final long OLDEST = 1;
-
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private Impersonations() {}
 

@@ -1,6 +1,7 @@
 package io.murmur.sim.liar;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView.GroupView;
@@ -28,7 +29,6 @@ import java.util.List;
 /** Adds one random forgery to each datagram of an agent, if it fits. */
 record Tamperer(long seed) implements Interceptor {
     private static final int KINDS = 6;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long YEAR_MILLIS = 365L * 24 * 3600 * 1000;
     /** The number of magnitudes for forged terms, 16 bits apart. */
     private static final int TERM_SCALES = 4;

@@ -1,5 +1,7 @@
 package io.murmur.sim.liar;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
@@ -47,7 +49,6 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
     /** The default lease. Followers reject one of more than twice that. */
     private static final long LEASE_NANOS = 1_300_000_000L;
 
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int KINDS = 14;
     /** Jumps in the term, from one that an election could cause to the last term. */
     private static final List<Long> JUMPS = List.of(1L, 1L, 2L, 1L << 8, 1L << 27, 1L << 32, ElectionMessage.TERM_MAX);

@@ -1,5 +1,7 @@
 package io.murmur.sim.operation;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
@@ -32,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens censuses, casts the agents' ballots, and judges each result against the ballots that were cast. */
 final class CensusDriver {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int CHOICE = 1;
 
     /** Keeps a product such as 0.333334 times a million from being rounded up for its binary error. */

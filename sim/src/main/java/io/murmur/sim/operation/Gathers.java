@@ -1,5 +1,7 @@
 package io.murmur.sim.operation;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.keys.KeyTally;
@@ -39,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts gathers, and finishes their runs with the {@link GatherJudge}'s verdict. */
 final class Gathers {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long KEY_TALLY_NANOS = 3_000 * NANOS_PER_MILLI;
 
     private final Swarm swarm;

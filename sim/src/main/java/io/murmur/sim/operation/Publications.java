@@ -1,5 +1,7 @@
 package io.murmur.sim.operation;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.query.aggregate.AggregateKey;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.hierarchical.query.aggregate.Total;
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Defines published aggregates, and judges each result that reaches the defining agent until all hold the exact one. */
 final class Publications {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
-
     private final Swarm swarm;
     private final Truth truth;
     private final GatherJudge judge;

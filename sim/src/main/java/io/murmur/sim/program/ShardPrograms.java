@@ -1,5 +1,7 @@
 package io.murmur.sim.program;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.program.Program;
@@ -27,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * that is processing the shard.
  */
 public final class ShardPrograms implements ProgramHost {
-    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long RANDOM_STREAM = 0x9209;
 
     private final Supplier<Program> factory;

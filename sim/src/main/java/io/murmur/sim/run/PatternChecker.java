@@ -1,5 +1,7 @@
 package io.murmur.sim.run;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Tracer;
@@ -19,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Compares the swarm patterns that agent 0 detects with those that the scenario expects. */
 final class PatternChecker implements SwarmPatterns.Listener, IntSupplier {
     private static final int WATCHER = 0;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final String expected;
     private final List<Pattern> seen = new ArrayList<>();

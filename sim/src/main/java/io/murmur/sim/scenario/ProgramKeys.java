@@ -1,13 +1,13 @@
 package io.murmur.sim.scenario;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.sim.program.ProgramPlan;
 import java.time.Duration;
 import java.util.Map;
 
 /** The keys under {@code program}. */
 final class ProgramKeys {
-    private static final long NANOS_PER_MILLI = 1_000_000;
-
     static final KeyGroup<ProgramPlan> PROGRAM = KeyGroup.of(
             "program",
             ProgramPlan.class,

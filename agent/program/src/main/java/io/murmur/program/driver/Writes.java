@@ -1,5 +1,6 @@
 package io.murmur.program.driver;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.protocol.agent.Agent;
@@ -29,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns a program's writes, events, questions and ballots into commands on its agent, at one point in time. */
 record Writes(Agent agent, ProgramHost host, Hasher hasher, long nowNanos) {
-    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final Duration EVENT_TTL_MAX = Duration.ofDays(7);
 
     /** Encodes a key. The keys that start with a zero byte belong to the agents. */

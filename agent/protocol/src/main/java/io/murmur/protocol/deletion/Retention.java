@@ -1,5 +1,7 @@
 package io.murmur.protocol.deletion;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.GossipSettings;
@@ -22,8 +24,6 @@ final class Retention {
      * collection takes the same fraction of the tombstones.
      */
     static final int STEPS = 8;
-
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     /** Tombstones are collected early only if that frees at least this fraction of a limit. */
     private static final double GAIN_MIN = 1 / 16.0;

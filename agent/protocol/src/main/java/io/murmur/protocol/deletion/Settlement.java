@@ -1,5 +1,7 @@
 package io.murmur.protocol.deletion;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.ClockSkew;
@@ -10,7 +12,6 @@ import io.murmur.protocol.sync.Synchronisation;
  * wait for that time. An absent member delays it until the member is forgotten, or room is short.
  */
 final class Settlement {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long NOT_STARTED = Long.MIN_VALUE;
 
     private final Gossip gossip;

@@ -1,5 +1,7 @@
 package io.murmur.protocol.gossip;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
@@ -14,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * A root does not show who has a large value, so for one the matching peers are also asked.
  */
 public final class Convergence {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int RECENT = 1_024;
 
     private final long[] peers;

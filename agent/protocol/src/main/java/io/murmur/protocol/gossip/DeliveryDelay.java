@@ -1,5 +1,7 @@
 package io.murmur.protocol.gossip;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Version;
 
@@ -11,7 +13,6 @@ import io.murmur.protocol.state.Version;
  * <p>The estimate is the maximum over the current and the previous window.
  */
 final class DeliveryDelay {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** The length of a window, in gossip intervals. */
     private static final int WINDOW = 5;
     /** The minimum number of entries in two windows that counts as a stream. */

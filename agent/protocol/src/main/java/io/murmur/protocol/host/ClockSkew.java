@@ -1,5 +1,7 @@
 package io.murmur.protocol.host;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.Event.ClockChange;
 import io.murmur.protocol.roster.Address;
 import java.util.Arrays;
@@ -15,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClockSkew {
     private static final int PEERS_MAX = 16;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** Samples this much older than the newest one are ignored. */
     private static final long SAMPLE_AGE_NANOS_MAX = 60_000_000_000L;
     /**

@@ -1,5 +1,7 @@
 package io.murmur.protocol.membership;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.MutableContext;
@@ -34,8 +36,6 @@ final class DepartedMembers {
 
     /** The same for a surplus ephemeral member. Many of them end in a minute. */
     private static final long EPHEMERAL_MILLIS_MIN = 20_000;
-
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final MutableContext local;
     private final List<Gone> all = new ArrayList<>(1);

@@ -1,5 +1,7 @@
 package io.murmur.protocol.state;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 /**
  * A hybrid logical clock. Its timestamps track physical time, are monotonic, and exceed every timestamp observed
  * (Kulkarni et al., "Logical Physical Clocks", OPODIS 2014, figure 5).
@@ -8,8 +10,6 @@ package io.murmur.protocol.state;
  * thread-safe; each agent has its own.
  */
 public final class HybridClock {
-
-    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final long driftMillisMax;
     private long last;

@@ -1,5 +1,7 @@
 package io.murmur.protocol.sync;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.AwaitedMembers.Downtime;
@@ -25,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * and continues the first history that reaches the present.
  */
 public final class Synchronisation {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * NANOS_PER_MILLI;
     private static final long NEVER = Long.MIN_VALUE / 2;
 

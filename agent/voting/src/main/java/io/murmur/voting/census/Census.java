@@ -1,5 +1,7 @@
 package io.murmur.voting.census;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
@@ -16,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class Census {
     /** The time of something that is not due. */
     static final long NEVER = Long.MAX_VALUE;
-
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     /** With groups of 100, the asker then gets 2,500 sums a second. */
     private static final long PERIOD_NANOS_PER_PLACE = 4_000;

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.query.gather;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.wire.RequestTrace;
@@ -16,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * polls that one until its answer is complete.
  */
 final class Call {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** With 5 % loss each way, one call in a million fails this often. */
     private static final int ATTEMPTS_MAX = 6;
     /** A candidate that has responded is replaced after this many unanswered polls. */

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.query.gather;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.Quota;
@@ -34,7 +36,6 @@ public final class Gather {
     /** The size to which a page is trimmed. */
     static final int ANSWER_BYTES = 48 * GatherMessage.PART_BYTES;
 
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** The maximum number of requests being served or retained. */
     private static final int SERVICES_MAX = 256;
     /** The top admits as many gathers a second as reach this many groups in all, within the bounds below. */

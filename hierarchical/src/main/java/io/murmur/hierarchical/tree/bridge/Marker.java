@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree.bridge;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
@@ -23,8 +25,6 @@ public final class Marker {
     private static final int LEVEL_BITS = 7;
     /** Without a marker, each report interval multiplies the probability of a write by 2 to this power. */
     private static final int RAMP_BITS = 4;
-
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final AgentContext local;
     private final long reportMillis;

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree.group;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
@@ -17,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What an agent knows about the parts of the swarm that it cannot reach. Allocates nothing until a part is lost. */
 public final class Absences {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
-
     /** A loss reaches the top's nodes within this many report intervals, plus one for each level in between. */
     private static final int SPREAD_REPORTS = 3;
 

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree.group;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
@@ -23,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * members it has accounted for, and otherwise {@linkplain LossProbe probes} the nodes that it knew.
  */
 final class LostGroupResolver {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int FORMER_MAX = 16;
     private static final int UNLISTED_MAX = 128;
     /** Stale directories list an abandoned unit for as long as the partitions that caused its end. */

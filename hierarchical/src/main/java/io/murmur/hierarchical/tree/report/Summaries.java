@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree.report;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
@@ -22,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * member's report makes the aggregate older.
  */
 public final class Summaries {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** A group is responsive if it reported within this many intervals, which tolerates one lost report. */
     private static final int LATE_REPORTS = 2;
 

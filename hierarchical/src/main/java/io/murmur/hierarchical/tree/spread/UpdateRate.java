@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree.spread;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.state.Entry;
@@ -26,8 +28,6 @@ final class UpdateRate {
 
     /** The time in which all attempts of a job arrive. */
     private static final long RECENT_MILLIS = 4_000;
-
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final AgentContext local;
     private long updatesUntilNanos = Long.MIN_VALUE;

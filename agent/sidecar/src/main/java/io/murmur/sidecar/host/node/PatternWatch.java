@@ -1,5 +1,7 @@
 package io.murmur.sidecar.host.node;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.pattern.SwarmPatterns;
@@ -17,7 +19,6 @@ import java.util.stream.Stream;
 /** Tracks the swarm-wide patterns that this agent detects, and logs when each starts and ends. */
 public final class PatternWatch implements Observer {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.node.PatternWatch");
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final LongSupplier nanos;
     private final InstantSource clock;

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.os.transport;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -18,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class WallClock implements LongSupplier {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** Smaller divergences are ignored, because readings are not simultaneous and some clocks are coarse. */
     private static final long TOLERANCE_NANOS = 30 * NANOS_PER_MILLI;
     /** Readings within this time count as simultaneous. */

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.query.aggregate.publish;
 
+import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
+
 import io.murmur.hierarchical.query.aggregate.AggregateKey;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.hierarchical.query.aggregate.Definitions;
@@ -22,7 +24,6 @@ public final class TotalPublisher {
     private static final long INTERVAL_NANOS = 5_000_000_000L;
 
     private static final long WITHIN_NANOS = 4_000_000_000L;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
     /** Hosts number their gathers from 1. */
     private static final long GATHER_NUMBER = 0;
 
