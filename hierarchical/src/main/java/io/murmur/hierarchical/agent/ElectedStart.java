@@ -43,7 +43,7 @@ public record ElectedStart(ElectedTerm term, List<Child> children) {
         if (membership.leads()) {
             recordReports(local, tree.summaries().reports(level));
         } else {
-            tree.hellos().assumeAnswered(membership);
+            tree.acks().assumeAnswered(membership);
         }
     }
 

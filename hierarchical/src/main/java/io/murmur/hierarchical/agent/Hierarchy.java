@@ -352,7 +352,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             }
             case Family.SPREAD -> dissemination.receive(datagram.body(index), datagram, reply);
             case Family.TREE -> inbox().onTreeMessage(index, datagram, reply);
-            case Family.HELLO -> inbox().onHello(index, datagram, reply);
+            case Family.REPORT_ACK -> inbox().onReportAck(index, datagram, reply);
             case Family.TOP -> treeProtocol.changes().onTopMessage(datagram.body(index), datagram, reply);
             case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS ->
                 voting().receive(datagram.body(index), from, reply);

@@ -77,14 +77,14 @@ record TreeInbox(
         }
     }
 
-    void onHello(int index, DatagramReader datagram, Reply reply) {
+    void onReportAck(int index, DatagramReader datagram, Reply reply) {
         int digest = TreeDigest.read(datagram, index);
         LocalGroup own = groups.at(0);
         if (digest != TreeDigest.NONE) {
             if (own != null && !own.leads() && datagram.group() == local.group() && !local.isInputLate()) {
                 own.digest(digest);
             }
-        } else if (!treeProtocol.hellos().receive(index, datagram, reply)) {
+        } else if (!treeProtocol.acks().receive(index, datagram, reply)) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         }
     }

@@ -9,7 +9,7 @@ import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.GroupMoves;
 import io.murmur.hierarchical.tree.report.DirectorySync;
-import io.murmur.hierarchical.tree.report.Hellos;
+import io.murmur.hierarchical.tree.report.ReportAcks;
 import io.murmur.hierarchical.tree.report.Reports;
 import io.murmur.hierarchical.tree.report.Summaries;
 import io.murmur.hierarchical.tree.reshape.SplitPreparation;
@@ -235,8 +235,8 @@ final class TreeProtocol {
         reports.assumeWhole();
     }
 
-    Hellos hellos() {
-        return reports.hellos();
+    ReportAcks acks() {
+        return reports.acks();
     }
 
     DirectorySync directories() {

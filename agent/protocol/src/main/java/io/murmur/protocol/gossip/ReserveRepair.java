@@ -28,7 +28,7 @@ public final class ReserveRepair {
     }
 
     private static int digest(AgentContext local, Scope reach) {
-        Hash hash = local.replica()
+        Hash hash = local.gossipedState()
                 .reserve()
                 .trie()
                 .hashAt(depth(reach), 0, local.tools().hasher());
@@ -45,7 +45,7 @@ public final class ReserveRepair {
         if (request.digest() == digest(local, reply.reach())) {
             return;
         }
-        Trie<Entry> trie = local.replica().reserve().trie();
+        Trie<Entry> trie = local.gossipedState().reserve().trie();
         List<Entry> entries = new ArrayList<>();
         trie.forEachAt(depth(reply.reach()), 0, entries::add);
         for (int from = 0; from < entries.size() && reply.acceptsEntries(); from += ROWS_MAX) {
@@ -63,7 +63,7 @@ public final class ReserveRepair {
         while (rows.remaining() >= ROW_BYTES) {
             long key = rows.u64();
             long version = rows.u64();
-            if (Repair.isNewer(gossip.local().replica(), key, version, rows.u64())) {
+            if (Repair.isNewer(gossip.local().gossipedState(), key, version, rows.u64())) {
                 gossip.repair().request(reply, key, version);
             }
         }

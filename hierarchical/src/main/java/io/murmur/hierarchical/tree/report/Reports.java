@@ -35,7 +35,7 @@ public final class Reports {
 
     private final AgentContext local;
     private final LocalGroups groups;
-    private final Hellos hellos;
+    private final ReportAcks acks;
     private final ReportSchedule schedule = new ReportSchedule();
 
     /** Null until this agent leads a group, or its view of the tree needs an update. */
@@ -53,11 +53,11 @@ public final class Reports {
     public Reports(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
-        this.hellos = new Hellos(local, groups);
+        this.acks = new ReportAcks(local, groups);
     }
 
-    public Hellos hellos() {
-        return hellos;
+    public ReportAcks acks() {
+        return acks;
     }
 
     public DirectorySync directories() {
@@ -187,7 +187,7 @@ public final class Reports {
                 chain,
                 groups.tree().replicatedDigest(membership.level(), local.id()));
         DatagramWriter datagram = local.open(leader.address());
-        hellos.annotate(membership, leader.id(), datagram);
+        acks.annotate(membership, leader.id(), datagram);
         groups.reportedTo(leader.id());
         TreeCodec.append(report, datagram);
         local.send(leader.address(), datagram);
@@ -223,7 +223,7 @@ public final class Reports {
                 && membership.digest() == TreeDigest.of(chain)
                 && groups.tree().replicatedLevel(0, local.id()) == 0
                 && !groups.hasLostGroups() // only a member that reports learns at once that one is found
-                && hellos.isAnswered();
+                && acks.isAnswered();
     }
 
     /** Returns the predecessor of the group that this agent leads below a level, or 0. */

@@ -6,7 +6,7 @@ import io.murmur.protocol.wire.Family;
 import java.nio.ByteBuffer;
 
 /**
- * The digest of a leader's view of the tree, which precedes a heartbeat in its datagram. It is encoded as a Hello with
+ * The digest of a leader's view of the tree, which precedes a heartbeat in its datagram. It is encoded as a ReportAck with
  * a further flag and field.
  */
 public final class TreeDigest {
@@ -28,11 +28,11 @@ public final class TreeDigest {
         boolean fits = datagram.remaining() - reservedBytes >= TreeCodec.EXTENSION_BYTES + BYTES;
         ByteBuffer body = fits ? datagram.extension(BYTES) : null;
         if (body != null) {
-            body.put((byte) Family.HELLO).put((byte) FLAG).putInt(digest);
+            body.put((byte) Family.REPORT_ACK).put((byte) FLAG).putInt(digest);
         }
     }
 
-    /** Returns the digest in a message of the family {@link Family#HELLO}, or {@link #NONE}. */
+    /** Returns the digest in a message of the family {@link Family#REPORT_ACK}, or {@link #NONE}. */
     public static int read(DatagramReader datagram, int index) {
         int at = datagram.bodyOffset(index);
         boolean present = datagram.bodyLength(index) >= BYTES && (datagram.bytes()[at + 1] & FLAG) != 0;

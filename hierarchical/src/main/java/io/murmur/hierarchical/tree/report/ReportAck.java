@@ -11,26 +11,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param asks whether the sender needs a response
  */
-record Hello(boolean asks, boolean isResponse) {
+record ReportAck(boolean asks, boolean isResponse) {
     static final int BYTES = 2;
 
     private static final int ASKS = 2;
     private static final int RESPONSE = 4;
 
     /** Returns null if the body is malformed. */
-    static @Nullable Hello read(DatagramReader datagram, int index) {
+    static @Nullable ReportAck read(DatagramReader datagram, int index) {
         if (datagram.bodyLength(index) < BYTES) {
             return null;
         }
         int flags = datagram.bytes()[datagram.bodyOffset(index) + 1];
-        return new Hello((flags & ASKS) != 0, (flags & RESPONSE) != 0);
+        return new ReportAck((flags & ASKS) != 0, (flags & RESPONSE) != 0);
     }
 
     /** Fills a body of {@value #BYTES} bytes, unless the datagram had no room for one. */
     void write(@Nullable ByteBuffer body) {
         int flags = (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0);
         if (body != null) {
-            body.put((byte) Family.HELLO).put((byte) flags);
+            body.put((byte) Family.REPORT_ACK).put((byte) flags);
         }
     }
 }

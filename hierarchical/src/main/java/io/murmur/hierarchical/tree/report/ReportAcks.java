@@ -8,10 +8,10 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 
 /**
- * Exchanges a {@link Hello} between a member and its leader. A member asks once for each leader and term, and
+ * Exchanges a {@link ReportAck} between a member and its leader. A member asks once for each leader and term, and
  * omits no report until the response shows that one has arrived.
  */
-public final class Hellos {
+public final class ReportAcks {
     private final AgentContext local;
     private final LocalGroups groups;
 
@@ -20,7 +20,7 @@ public final class Hellos {
 
     private boolean answered;
 
-    Hellos(AgentContext local, LocalGroups groups) {
+    ReportAcks(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
     }
@@ -32,14 +32,14 @@ public final class Hellos {
         answered = true;
     }
 
-    /** Adds a Hello to the datagram of a report until one is answered. Call it before the receiver is recorded. */
+    /** Adds a ReportAck to the datagram of a report until one is answered. Call it before the receiver is recorded. */
     void annotate(LocalGroup membership, long to, DatagramWriter datagram) {
         if (to != groups.reportedTo() || membership.election().term() != term) {
             term = membership.election().term();
             answered = false;
         }
         if (!answered) {
-            new Hello(true, false).write(datagram.extension(Hello.BYTES));
+            new ReportAck(true, false).write(datagram.extension(ReportAck.BYTES));
         }
     }
 
@@ -47,16 +47,16 @@ public final class Hellos {
         return answered;
     }
 
-    /** Handles a Hello. Returns false if it is malformed. */
+    /** Handles a ReportAck. Returns false if it is malformed. */
     public boolean receive(int index, DatagramReader datagram, Reply reply) {
-        Hello hello = Hello.read(datagram, index);
-        if (hello == null) {
+        ReportAck ack = ReportAck.read(datagram, index);
+        if (ack == null) {
             return false;
         }
-        if (hello.isResponse()) {
+        if (ack.isResponse()) {
             answered |= datagram.sender() == groups.reportedTo();
-        } else if (hello.asks() && local.limiter().sent() < local.limiter().regularMax() / 2) {
-            new Hello(false, true).write(reply.extension(Hello.BYTES)); // otherwise the next report asks again
+        } else if (ack.asks() && local.limiter().sent() < local.limiter().regularMax() / 2) {
+            new ReportAck(false, true).write(reply.extension(ReportAck.BYTES)); // otherwise the next report asks again
         }
         return true;
     }

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** The encodings of the messages of family 8 must not change. */
-class HelloFormatTest {
+class ReportAckFormatTest {
     @Test
-    void aHelloKeepsItsBytes() {
-        assertEndsWith("0802", datagram -> new Hello(true, false).write(datagram.extension(Hello.BYTES)));
-        assertEndsWith("0804", datagram -> new Hello(false, true).write(datagram.extension(Hello.BYTES)));
+    void aReportAckKeepsItsBytes() {
+        assertEndsWith("0802", datagram -> new ReportAck(true, false).write(datagram.extension(ReportAck.BYTES)));
+        assertEndsWith("0804", datagram -> new ReportAck(false, true).write(datagram.extension(ReportAck.BYTES)));
     }
 
     @Test
