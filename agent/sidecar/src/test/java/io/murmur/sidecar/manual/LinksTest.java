@@ -28,7 +28,7 @@ class LinksTest {
 
     private static List<Path> pages() throws IOException {
         try (Stream<Path> files = Files.walk(Page.root().resolve("docs"))) {
-            return Stream.concat(Stream.of(Page.root().resolve("README.md")), files)
+            return Stream.concat(Stream.of("README.md", "agent/README.md").map(Page.root()::resolve), files)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
         }
