@@ -18,6 +18,9 @@ public final class PipedFile implements AutoCloseable {
 
     public PipedFile() throws IOException {
         directory = TemporaryDirectory.create("murmur-out-");
+        // A signal skips close(), and the file may be a backup of secrets. The JVM deletes in reverse order.
+        directory.toFile().deleteOnExit();
+        path().toFile().deleteOnExit();
     }
 
     public Path path() {

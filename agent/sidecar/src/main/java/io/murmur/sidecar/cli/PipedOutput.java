@@ -44,7 +44,7 @@ final class PipedOutput {
         try (PipedFile file = new PipedFile()) {
             var _ = piped.getFirst().setValue(file.path());
             code = command.getAsInt();
-            file.copyTo(out.raw());
+            out.printFile(file);
             return code;
         } catch (IOException e) {
             throw new Failure(Failure.UNWRITABLE, "cannot write the output: " + e.getMessage());

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.base;
 
+import java.io.ByteArrayOutputStream;
+import io.murmur.disk.PipedFile;
 import io.murmur.config.text.ControlCharacters;
 import io.murmur.sidecar.api.http.Encodings;
 import java.io.FileDescriptor;
@@ -48,9 +50,15 @@ public final class Output extends PrintWriter {
         return new Output(writer, System.out, () -> false);
     }
 
-    /** Returns the stream below the text, which escapes nothing. */
-    public OutputStream raw() {
-        return bytes;
+    /** Prints a file as {@link #printRaw} does. It is held in memory only for a terminal. */
+    public void printFile(PipedFile file) throws IOException {
+        if (terminal.getAsBoolean()) {
+            ByteArrayOutputStream content = new ByteArrayOutputStream();
+            file.copyTo(content);
+            printRaw(content.toByteArray());
+        } else {
+            file.copyTo(bytes);
+        }
     }
 
     /** Returns whether the output so far ends without a line feed. */
