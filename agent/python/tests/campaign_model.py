@@ -22,6 +22,8 @@ def test_every_prompt_is_answered_and_one_streams_although_a_worker_is_killed() 
 
 
 def test_the_pool_in_sandboxes_runs_the_model(tmp_path: Path) -> None:
-    printed = run(sys.executable, "pool.py", "--model", cwd=PROJECT / "examples", **environment(PROJECT / "src", tmp_path))
+    printed = run(
+        sys.executable, "pool.py", "--model", cwd=PROJECT / "examples", **environment(PROJECT / "src", tmp_path)
+    )
     print(printed)
     assert "30 of 30 prompts answered; the last: Ich habe 29 " in printed
