@@ -126,7 +126,8 @@ final class DatagramHandler {
             case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> {
-                if (SweepRequest.of(nodes) instanceof SweepRequest sweep) {
+                SweepRequest sweep = SweepRequest.of(nodes);
+                if (sweep != null) {
                     agent.gossip().repair().onSweepRequest(sweep, reply);
                 } else {
                     agent.gossip().repair().onNodes(nodes, reply, datagram);
