@@ -6,8 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether an agent takes the keys that an issuer delivers. An issuer that was off may deliver former keys. */
 public final class KeyDeliveries {
-    /** Long enough to receive the plan that retires a key. After a false delivery, the agent can then return to it. */
+    /** After a false delivery, the agent can return to its former key once this time has passed. */
     static final long DELIVERY_NANOS = 120_000_000_000L;
+
+    /**
+     * The same for a key with a higher number than the primary; long enough to receive a plan that retires it. With equal
+     * times, the two sides of a fork could swap their keys again and again.
+     */
+    static final long UPWARD_DELIVERY_NANOS = 40_000_000_000L;
 
     /** The keys that the agent has dropped since its start, oldest first. */
     private final List<Drop> drops = new ArrayList<>();
@@ -20,14 +26,22 @@ public final class KeyDeliveries {
 
     private @Nullable KeyPlan last;
 
+    /** Whether the agent has been in sync with a swarm that had no plan. Every key of its first plan is then new. */
+    private boolean precedesPlans;
+
     private record Drop(int key, long nanos, boolean byDelivery) {}
+
+    /** Records that the agent has its peers' entries, and that they include no plan. */
+    public void onNoPlan() {
+        precedesPlans = true;
+    }
 
     /** Handles the newest plan, before the agent applies it to its ring. */
     public void onPlan(KeyPlan plan, List<Integer> ring) {
         KeyPlan before = last;
         last = plan;
         if (!plan.equals(before) && plan.numbers().contains(ring.getFirst())) {
-            (before == null ? plan.numbers() : plan.known())
+            (before == null && !precedesPlans ? plan.numbers() : plan.known())
                     .stream()
                             .filter(key -> !ring.contains(key)
                                     && (before == null || !before.known().contains(key)))
@@ -58,16 +72,17 @@ public final class KeyDeliveries {
      * even with a new primary, as after a rotation that failed on the smaller side of a partition.
      */
     public boolean accepts(List<Integer> delivered, List<Integer> ring, @Nullable KeyPlan newest, long nowNanos) {
+        long waitNanos = delivered.getFirst() > ring.getFirst() ? UPWARD_DELIVERY_NANOS : DELIVERY_NANOS;
         return !ring.contains(delivered.getFirst())
                 && delivered.stream()
-                        .allMatch(
-                                key -> ring.contains(key) || unused.contains(key) || !isRemoved(key, newest, nowNanos));
+                        .allMatch(key -> ring.contains(key)
+                                || unused.contains(key)
+                                || !isRemoved(key, newest, nowNanos - waitNanos));
     }
 
-    private boolean isRemoved(int key, @Nullable KeyPlan newest, long nowNanos) {
+    private boolean isRemoved(int key, @Nullable KeyPlan newest, long sinceNanos) {
         return (newest != null && newest.retired().contains(key))
                 || drops.stream()
-                        .anyMatch(drop ->
-                                drop.key == key && (!drop.byDelivery || nowNanos - drop.nanos < DELIVERY_NANOS));
+                        .anyMatch(drop -> drop.key == key && (!drop.byDelivery || drop.nanos - sinceNanos > 0));
     }
 }

@@ -43,6 +43,29 @@ class KeyDeliveriesTest {
     }
 
     @Test
+    void afterTheSidesOfAForkHaveSwappedKeysOnlyOneReturns() {
+        KeyDeliveries other = new KeyDeliveries();
+        deliveries.onRingChanged(List.of(3), List.of(4), true, 0);
+        other.onRingChanged(List.of(4), List.of(3), true, 0);
+        long nanos = KeyDeliveries.UPWARD_DELIVERY_NANOS;
+        assertFalse(deliveries.accepts(List.of(3), List.of(4), null, nanos));
+        assertTrue(other.accepts(List.of(4), List.of(3), null, nanos));
+    }
+
+    @Test
+    void anAgentThatRanBeforeTheFirstPlanKnowsThatItsRetiredKeysAreNew() {
+        int rival = 3;
+        KeyPlan first = new KeyPlan(
+                List.of(new KeyPlan.Item(NEW, Bytes.NONE), new KeyPlan.Item(OLD, Bytes.NONE)), List.of(rival));
+        KeyDeliveries newcomer = new KeyDeliveries();
+        newcomer.onPlan(first, List.of(OLD));
+        deliveries.onNoPlan();
+        deliveries.onPlan(first, List.of(OLD));
+        assertTrue(deliveries.accepts(List.of(rival), List.of(NEW, OLD), first, 0));
+        assertFalse(newcomer.accepts(List.of(rival), List.of(NEW, OLD), first, 0));
+    }
+
+    @Test
     void aKeyThatThePlanHasRetiredIsRefusedAfterARestartToo() {
         KeyPlan plan = new KeyPlan(List.of(new KeyPlan.Item(NEW, Bytes.NONE)), List.of(OLD));
         assertFalse(deliveries.accepts(List.of(OLD), RING, plan, 0));

@@ -172,6 +172,9 @@ final class KeyFiles {
                 change(agent, next, false);
             }
             asking.set(agent, !plan.lacking(next).isEmpty());
+        } else if (swarm.isReady(agent)
+                && Objects.requireNonNull(swarm.agent(agent)).roster().live() > 1) {
+            deliveries(agent).onNoPlan();
         }
         if (plan != null || !ring.equals(INITIAL)) {
             facts.reconcileKeys(agent, ring(agent));

@@ -41,6 +41,10 @@ public final class ActiveKeys {
         deliveries.onPlan(plan, ring.keyIds());
     }
 
+    void onNoPlan() {
+        deliveries.onNoPlan();
+    }
+
     boolean accepts(Keyring delivered, @Nullable KeyPlan newest) {
         return deliveries.accepts(delivered.keyIds(), ring.keyIds(), newest, System.nanoTime());
     }

@@ -14,6 +14,7 @@ import io.murmur.protocol.identity.Revocation;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.feature.admin.OperationException.Reason;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.host.publish.FactPublisher;
 import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.os.health.Trouble;
@@ -230,7 +231,11 @@ public final class KeyRotation implements Feature {
             if (entries.hasPlans()) {
                 reportRefusal();
             }
+            View view = node.view(); // before the plan, which may arrive in between
             KeyPlan plan = plan();
+            if (plan == null && !entries.hasPlans() && view.synchronised() && view.hasPeers()) {
+                keys.onNoPlan();
+            }
             String problem = plan == null ? "" : adopt(plan);
             if (problem.isEmpty()) {
                 node.troubles().clear(Trouble.KEYRING, "this agent has the swarm's keys again");
