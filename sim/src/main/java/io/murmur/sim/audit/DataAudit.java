@@ -91,14 +91,17 @@ public final class DataAudit {
         processes.update();
         largeValues.update(log.fresh());
         readiness.check();
-        processes.justLeft().filter(_ -> swarm.allHonest()).forEach(this::checkHandover);
+        if (swarm.allHonest()) {
+            processes.justLeft().forEach(leaver -> handovers.onLeft(leaver, removals.takeAtRisk(leaver)));
+            processes.justLeft().forEach(this::checkHandover);
+        }
     }
 
     private void checkHandover(int leaver) {
         List<Copies> writes = log.all().stream()
                 .filter(each -> each.holders.get(leaver) && isWorthKeeping(each))
                 .toList();
-        handovers.check(leaver, writes, removals.takeAtRisk(leaver));
+        handovers.check(leaver, writes);
     }
 
     /** Returns whether an entry is a client's latest write or deletion, and is meant to outlive its author. */

@@ -27,16 +27,23 @@ final class HandoverCheck {
     private final Processes processes;
     private final Map<String, Violation> violations = new TreeMap<>();
 
+    private final Map<Integer, Report> reports = new TreeMap<>();
+
+    private record Report(long round, List<Entry> atRisk) {}
+
     HandoverCheck(Swarm swarm, Processes processes) {
         this.swarm = swarm;
         this.processes = processes;
     }
 
-    /**
-     * @param writes the current writes whose entries the agent has
-     * @param atRisk the entries that it has reported
-     */
-    void check(int leaver, List<Copies> writes, List<Entry> atRisk) {
+    /** Records the entries that an agent has reported. Call it for all that left in a round, before their checks. */
+    void onLeft(int leaver, List<Entry> atRisk) {
+        reports.put(leaver, new Report(swarm.rounds(), atRisk));
+    }
+
+    /** @param writes the current writes whose entries the agent has */
+    void check(int leaver, List<Copies> writes) {
+        List<Entry> atRisk = Objects.requireNonNull(reports.get(leaver)).atRisk();
         long bytes = writes.stream()
                 .filter(write -> write.value != null && write.value.isAt(leaver) && !hasOtherValue(write.value, leaver))
                 .mapToLong(write -> write.entry.referenceBytes())
@@ -44,12 +51,19 @@ final class HandoverCheck {
         for (Copies write : writes) {
             if (atRisk.stream().anyMatch(entry -> entry.key().equals(write.entry.key()))) {
                 checkReport(leaver, write, SETUP_MILLIS + 1_000 * bytes / RATE);
-            } else if (!hasOtherEntry(write, leaver)) {
+            } else if (!hasOtherEntry(write, leaver) && !isReportedByAnother(write, leaver)) {
                 add("a leaving agent hands over", leaver, "has left silently with the only copy of " + write.entry);
             } else if (write.value != null && write.value.isAt(leaver) && !hasOtherValue(write.value, leaver)) {
                 add("a leaving agent hands over", leaver, "has left silently with the only value of " + write.entry);
             }
         }
+    }
+
+    /** An agent can still receive an entry while it leaves. It confirms none, so a sender that leaves too reports it. */
+    private boolean isReportedByAnother(Copies write, int leaver) {
+        return reports.values().stream()
+                .anyMatch(
+                        report -> report.round >= processes.leaveRound(leaver) && report.atRisk.contains(write.entry));
     }
 
     private boolean hasOtherEntry(Copies write, int leaver) {

@@ -69,11 +69,11 @@ final class OperationChecks {
     }
 
     /**
-     * Checks that no agent holds more facts than its group can have published. One check may fail, because a group that
-     * many agents join at once is too large until it has split.
+     * Checks that no agent holds more facts than its group can have published. A group that many agents join at once is
+     * too large until it has split, and one check after that may fail.
      */
     @SuppressWarnings("ReferenceEquality") // neighbours share one state
-    void checkFacts(int perGroup) {
+    void checkFacts(int members, int perGroup) {
         int max = GROUPS_OF_FACTS * perGroup;
         State last = null;
         for (int index = 0; index < swarm.capacity(); index++) {
@@ -82,7 +82,7 @@ final class OperationChecks {
                 last = agent.state();
                 int[] facts = new int[1];
                 last.trie().forEach(entry -> facts[0] += entry.isTombstone() || FactNames.of(entry) == null ? 0 : 1);
-                if (facts[0] > max) {
+                if (facts[0] > Math.max(max, (long) perGroup * agent.roster().live() / members)) {
                     if (exceeded) {
                         add(
                                 BOUNDED,

@@ -262,6 +262,7 @@ public final class Operations {
         int former =
                 keyFiles != null && scenario.hierarchy() == null ? truth.renewals() + scenario.places() - groupMax : 0;
         checks.checkFacts(
+                members,
                 members * (scenario.facts().perAgent() + 1) + registered + former); // one more for changed keys
     }
 
