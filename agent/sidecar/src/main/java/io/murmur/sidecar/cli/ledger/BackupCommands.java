@@ -10,6 +10,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.ErasedReplicaDocument;
@@ -21,6 +22,7 @@ import io.murmur.sidecar.feature.ledger.MachineJars;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -52,15 +54,21 @@ final class BackupCommands {
         private boolean verify;
 
         @Override
-        public Integer call() {
-            BackupFile.Description backup = verify
-                    ? BackupFile.read(file, _ -> {})
-                    : BackupFile.write(file, this::download).description();
+        public Integer call() throws IOException {
+            BackupFile.Description backup =
+                    verify ? verify() : BackupFile.write(file, this::download).description();
             out().println(
                             json()
                                     ? Json.text(backup)
                                     : file + (verify ? " is intact: " : " written: ") + backup.summary());
             return 0;
+        }
+
+        private BackupFile.Description verify() throws IOException {
+            InputFile input = new InputFile(file.toString());
+            try (FileChannel content = BackupFile.open(input)) {
+                return BackupFile.read(input, content, _ -> {});
+            }
         }
 
         private long download(OutputStream out) throws IOException {
@@ -76,7 +84,9 @@ final class BackupCommands {
         private static final int FRAMES_IN_FLIGHT = 4;
         private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
 
-        @Parameters(paramLabel = "FILE", description = "The file that `backup` or `recover` wrote.")
+        @Parameters(
+                paramLabel = "FILE",
+                description = "The file that `backup` or `recover` wrote, or - for standard input.")
         private Path file = Path.of("");
 
         @Option(names = "--replace", description = "Drop the keys of a ledger that is in use.")
@@ -94,15 +104,23 @@ final class BackupCommands {
         record Restored(BackupFile.Description backup, long margin, long version) {}
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
+            InputFile input = new InputFile(file.toString());
+            try (FileChannel content = BackupFile.open(input)) {
+                return restore(input, content);
+            }
+        }
+
+        /** Reads the backup twice: to check it before any key is dropped, and to upload it. */
+        private int restore(InputFile input, FileChannel content) {
             Client client = client();
             long[] shardBytes = new long[shards(client)];
             BackupFile.Description backup =
-                    BackupFile.read(file, frame -> LedgerRestore.weigh(frame.rows(), shardBytes));
+                    BackupFile.read(input, content, frame -> LedgerRestore.weigh(frame.rows(), shardBytes));
             RestoreDocument started = start(client, backup, shardBytes);
             String path = PATH + "/" + started.restore();
             try {
-                if (!upload(client, path + "/rows").equals(backup)) {
+                if (!upload(input, content, client, path + "/rows").equals(backup)) {
                     throw new Failure(Failure.NEGATIVE, file + " changed during the restore");
                 }
                 client.post(path + "/finish", new byte[0], STEP_TIMEOUT);
@@ -131,10 +149,10 @@ final class BackupCommands {
         }
 
         /** Keeps a few frames in flight, so that reading, replicating and syncing overlap. */
-        private BackupFile.Description upload(Client client, String path) {
+        private BackupFile.Description upload(InputFile input, FileChannel content, Client client, String path) {
             Deque<CompletableFuture<String>> pending = new ArrayDeque<>();
             try {
-                BackupFile.Description sent = BackupFile.read(file, rows -> {
+                BackupFile.Description sent = BackupFile.read(input, content, rows -> {
                     if (pending.size() == FRAMES_IN_FLIGHT) {
                         pending.remove().join();
                     }

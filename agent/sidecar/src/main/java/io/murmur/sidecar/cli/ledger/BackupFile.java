@@ -7,9 +7,12 @@ import io.murmur.ledger.backup.BackupFrame;
 import io.murmur.ledger.backup.BackupReader;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,10 +46,19 @@ final class BackupFile {
     /** A completed backup, and the value that its {@link Content} returned. */
     record Written<T>(Description description, T result) {}
 
-    /** Reads and verifies a backup. */
-    static Description read(Path file, Consumer<BackupFrame.Rows> rows) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return describe(BackupReader.read(in, rows));
+    /** Opens a backup for several passes, also if it is a pipe or {@code -}. */
+    static FileChannel open(InputFile file) {
+        try {
+            return file.seekable();
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + why(e));
+        }
+    }
+
+    /** Reads and verifies a backup from its start. */
+    static Description read(InputFile file, FileChannel content, Consumer<BackupFrame.Rows> rows) {
+        try {
+            return describe(BackupReader.read(Channels.newInputStream(content.position(0)), rows));
         } catch (BackupReader.DamagedException e) {
             throw new Failure(Failure.NEGATIVE, file + " " + e.getMessage());
         } catch (LedgerException e) {
