@@ -8,11 +8,12 @@ import sys
 from collections.abc import Iterator
 from typing import Any
 
+if not shutil.which("murmur"):
+    sys.exit("murmur is not on the PATH")
+
 
 @contextlib.contextmanager
 def running(*command: str) -> Iterator[subprocess.Popen[str]]:
-    if not shutil.which(command[0]):
-        sys.exit(f"{command[0]} is not on the PATH")
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         try:
             yield process

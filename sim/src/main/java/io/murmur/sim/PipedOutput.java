@@ -2,7 +2,6 @@ package io.murmur.sim;
 
 import io.murmur.disk.PipedFile;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
@@ -13,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** Runs a command. If an output file is {@code -}, standard output has only that, and the report goes to standard error. */
-record PipedOutput(OutputStream stdout) implements IExecutionStrategy {
+record PipedOutput(CheckedOutput stdout) implements IExecutionStrategy {
     private static final Set<String> FILES =
             Set.of("--json", "--csv", "--curve", "--agents-csv", "--report", "--save", "--shrink");
 
@@ -23,6 +22,9 @@ record PipedOutput(OutputStream stdout) implements IExecutionStrategy {
         List<OptionSpec> piped = line.getParseResult().matchedOptionsSet().stream()
                 .filter(option -> FILES.contains(option.longestName()) && PipedFile.NAME.equals(option.getValue()))
                 .toList();
+        if (PipedFile.NAME.equals(line.getParseResult().matchedOptionValue("--out", null))) {
+            throw new ParameterException(line, "--out needs a directory, not standard output");
+        }
         if (piped.isEmpty()) {
             return new CommandLine.RunLast().execute(root);
         }
@@ -36,6 +38,9 @@ record PipedOutput(OutputStream stdout) implements IExecutionStrategy {
             file.copyTo(stdout);
             return code;
         } catch (IOException e) {
+            if (stdout.failure() != null) {
+                return 0; // Main reports it, with its own exit code
+            }
             throw new ExecutionException(line, String.valueOf(e.getMessage()), e);
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.sim.cli;
 
+import io.murmur.disk.PipedFile;
 import io.murmur.sim.report.ReplayLine;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -56,7 +57,8 @@ final class ShrinkOptions {
         }
         Options options = result.options();
         String invariant = result.violations().getFirst().invariant();
-        String command = ReplayLine.sim() + " --scenario " + ReplayLine.quoted(String.valueOf(file))
+        String command = ReplayLine.sim() + " --scenario "
+                + (PipedFile.isOne(file) ? "FILE" : ReplayLine.quoted(file.toString()))
                 + (options.end() == Options.End.HELD ? " --until held" : "");
         String header =
                 "# The smallest scenario found that violates \"%s\". Run it with: %s%n".formatted(invariant, command);

@@ -55,7 +55,8 @@ final class LedgerFounding {
         }
         String first = layout.founders().getFirst();
         if (!first.equals(node.self().name())) {
-            return "it waits for " + first + " to found it";
+            return "it waits for " + first
+                    + " to found it; `murmur ledger status` there says what that agent waits for";
         }
         int lacking = Math.max(0, layout.replicas() - founders.size());
         List<MemberRecord> recruits = node.agents()

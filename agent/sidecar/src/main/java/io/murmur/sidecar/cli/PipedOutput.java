@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli;
 import io.murmur.disk.PipedFile;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Output;
+import io.murmur.sidecar.cli.base.OutputException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,14 +15,15 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Runs a command whose output file is {@code -}. Standard output then has only that file. */
+/** Runs a command whose output file is {@code -}. Standard output has only that file, and the report goes to standard error. */
 final class PipedOutput {
     /** The output files, besides {@code --out FILE}. */
     private static final Set<String> FILES =
             Set.of("murmur voters --support", "murmur ledger backup FILE", "murmur ledger recover FILE");
 
     /** These are read again later, and must be files. */
-    private static final Set<String> KEPT = Set.of("murmur init --key", "murmur token --file");
+    private static final Set<String> KEPT =
+            Set.of("murmur init --key", "murmur token --file", "murmur ca rotate --new");
 
     private PipedOutput() {}
 
@@ -40,18 +42,14 @@ final class PipedOutput {
         CommandLine line = root.commandSpec().commandLine();
         StringWriter report = new StringWriter();
         line.setOut(Output.to(new PrintWriter(report)));
-        int code = Failure.NEGATIVE;
         try (PipedFile file = new PipedFile()) {
             var _ = piped.getFirst().setValue(file.path());
-            code = command.getAsInt();
+            int code = command.getAsInt();
+            err.print(report.toString().replace(file.path().toString(), "standard output"));
             out.printFile(file);
             return code;
         } catch (IOException e) {
-            throw new Failure(Failure.UNWRITABLE, "cannot write the output: " + e.getMessage());
-        } finally {
-            if (code != 0) {
-                err.print(report); // it may be the only explanation, as for a question that is still open
-            }
+            throw new OutputException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -59,7 +57,7 @@ final class PipedOutput {
         String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
         String qualified = parsed.commandSpec().qualifiedName() + " " + name;
         boolean isOut = name.equals("--out");
-        if (KEPT.contains(qualified) || (isOut && argument.paramLabel().equals("DIR"))) {
+        if (KEPT.contains(qualified) || argument.paramLabel().equals("DIR")) {
             throw new Failure(Failure.MISUSE, name + " needs a path, not standard output; for that name, write ./-");
         }
         return isOut || (FILES.contains(qualified) && !parsed.hasMatchedOption("--verify"));

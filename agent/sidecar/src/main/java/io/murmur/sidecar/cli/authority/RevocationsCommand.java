@@ -59,7 +59,7 @@ public final class RevocationsCommand extends ApiCommand {
         if (Boolean.TRUE.equals(document.partial())) {
             warn("the list is partial: the agent is joining, leaving, full or cut off"
                     + (list.partial() && list.syncedMillis() > 0
-                            ? ", and was in sync until " + Display.time(list.syncedMillis())
+                            ? ". It is complete at least up to " + Display.time(list.syncedMillis())
                             : "")
                     + ". Use another agent, or see `murmur doctor`");
             return Failure.NEGATIVE;

@@ -163,11 +163,17 @@ public final class RotateAuthorityCommand extends ApiCommand {
 
     /** Saved proofs need the old key, which the agents overwrite, and its retirements, which they forget. */
     private void saveFormer(Authority old) {
-        OutputFile.write(formerFile(old.publicKey(), ".pub"), old.publicKeys());
-        String revocations = Json.read(client().get("/v1/revocations"), RevocationsDocument.class)
-                .file();
-        if (revocations != null) {
-            OutputFile.write(formerFile(old.publicKey(), ".revocations"), revocations);
+        Path keys = formerFile(old.publicKey(), ".pub");
+        Path list = formerFile(old.publicKey(), ".revocations");
+        OutputFile.write(keys, old.publicKeys());
+        RevocationsDocument revocations = Json.read(client().get("/v1/revocations"), RevocationsDocument.class);
+        if (revocations.file() != null) {
+            OutputFile.write(list, revocations.file());
+            say("saved " + keys + " and " + list);
+        }
+        if (Boolean.TRUE.equals(revocations.partial())) {
+            warn(
+                    "that list is partial, so this agent may be cut off. If it is, stop this command: agents behind a partition are excluded once the old key is retired");
         }
     }
 
@@ -277,7 +283,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
 
     private void conclude(Bytes former, PrintWriter out) {
         out.println(
-                keepOld
+                trusted().contains(former)
                         ? "the old key " + id(former) + " is still trusted. To retire it, repeat without --keep-old"
                         : "the old key " + id(former)
                                 + " is retired. An agent that was off needs `murmur join --again`, or a new passport");
@@ -299,6 +305,8 @@ public final class RotateAuthorityCommand extends ApiCommand {
                 .collect(Collectors.joining(" and "));
         out.println(
                 "to verify earlier proofs and certificates, keep " + (saved.isEmpty() ? "the old public key" : saved));
+        out.println(
+                "revocations since the first run are only in new lists: give `murmur verify` both lists and both keys");
         if (Files.exists(votersFile())) {
             out.println("to replace voters, pass " + votersFile() + " to `murmur ca found --after`");
         }

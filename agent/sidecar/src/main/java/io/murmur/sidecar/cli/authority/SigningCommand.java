@@ -55,7 +55,8 @@ public abstract class SigningCommand implements Callable<Integer> {
         if (Files.notExists(file)) {
             throw new Failure(
                     Failure.MISUSE,
-                    "there is no key " + file + ": pass the key from `murmur init` or `murmur ca init` with --key");
+                    "there is no key " + file
+                            + ": pass the key from `murmur init` or `murmur ca init` with --key. By default, init writes ~/.murmur/swarm/authority.key");
         }
         InputFile.requirePrivate(file);
         return SwarmFile.AUTHORITY_KEY.read(file);

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.base;
 
-import java.io.ByteArrayOutputStream;
-import io.murmur.disk.PipedFile;
 import io.murmur.config.text.ControlCharacters;
+import io.murmur.disk.PipedFile;
 import io.murmur.sidecar.api.http.Encodings;
+import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

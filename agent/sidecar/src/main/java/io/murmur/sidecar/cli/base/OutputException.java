@@ -5,7 +5,7 @@ package io.murmur.sidecar.cli.base;
  * retry.
  */
 public final class OutputException extends RuntimeException {
-    OutputException(String reason) {
+    public OutputException(String reason) {
         super(reason, null, false, false);
     }
 

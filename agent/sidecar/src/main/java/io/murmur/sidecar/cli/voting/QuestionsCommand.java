@@ -59,7 +59,10 @@ public final class QuestionsCommand extends ApiCommand {
                         until(question)));
         table.print(out);
         EpochDocument epoch = known.epoch();
-        out.println(epoch == null ? "there are no voters yet: see `murmur found`" : VotingText.summary(epoch));
+        out.println(
+                epoch == null
+                        ? "there are no voters yet: see `murmur voters appoint`, or without passports `murmur found`"
+                        : VotingText.summary(epoch));
     }
 
     private static String until(QuestionDocument question) {

@@ -79,7 +79,7 @@ public final class VotersCommand extends ApiCommand {
 
     private static void print(VotersDocument known, PrintWriter out) {
         if (known.epoch() == null) {
-            out.println("there are no voters yet: see `murmur found`");
+            out.println("there are no voters yet: see `murmur voters appoint`, or without passports `murmur found`");
             return;
         }
         List<VoterDocument> byName = known.voters().stream()

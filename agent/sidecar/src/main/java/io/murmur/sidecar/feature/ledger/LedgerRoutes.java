@@ -263,7 +263,7 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
         if (host == null) {
             throw new ApiException(
                     ProblemKind.NO_LEDGER,
-                    "use an agent that has one. In a new swarm, pass --ledger to `murmur init` and to two `murmur join`s; in a running one, set ledger.bind and ledger.founders");
+                    "use an agent that has one. In a new swarm, pass --ledger to `murmur init` and to two `murmur join`s; in a running one, set ledger.bind and ledger.founders as docs/guides/ledger.md shows");
         }
         return LedgerCalls.of(host, request);
     }

@@ -50,7 +50,7 @@ public final class IsolationWatch implements Observer {
             return prefix
                     + switch (opening) {
                         case OTHER_KEY ->
-                            "its first key is not among this agent's security.keys, as when a machine was expelled or missed a key rotation";
+                            "its first key is not among this agent's security.keys, as when a machine was expelled or missed a key rotation. This is reported for a minute after the last such datagram";
                         case OTHER_SWARM -> "it has a different swarm.id";
                         case OTHER_VERSION ->
                             "it uses an envelope version that security.envelopeMin rejects; upgrade it";

@@ -192,6 +192,7 @@ class AuthorityRotationIT {
             swarm.restart("off");
             Eventually.until(() -> swarm.agent("issuer").node().view().roster().live() == 2);
             assertTrue(swarm.rotate("issuer").assertSuccess().contains("is retired"));
+            assertTrue(swarm.rotate("issuer", "--keep-old").assertSuccess().contains("is retired"));
             assertNull(SwarmFile.CREDENTIAL
                     .read(swarm.file("off", "passport"))
                     .validate(
