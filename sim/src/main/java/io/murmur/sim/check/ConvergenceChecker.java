@@ -41,7 +41,7 @@ public final class ConvergenceChecker implements Checker {
     /** The smallest state since the last disturbance. Below the watermark, an expiry removes a key without a tombstone. */
     private int fewest;
 
-    /** @param membership a checksum of all groups, roster sizes and live jobs, whose facts go with them; 0 before the first check */
+    /** @param membership a checksum of all groups, roster sizes, members that have not left and live jobs, whose facts go with them; 0 before the first check */
     private record Totals(long watermarks, long membership, int tombstones) {
         Totals plus(Totals other) {
             return new Totals(
@@ -148,7 +148,8 @@ public final class ConvergenceChecker implements Checker {
             if (state != null) {
                 Roster roster = view.roster(agent);
                 raised += state.watermark();
-                sum += view.group(agent) + (roster == null ? 0 : roster.size() + roster.ephemeral());
+                sum += view.group(agent)
+                        + (roster == null ? 0 : roster.size() + roster.live() + roster.dead() + roster.ephemeral());
                 most = Math.max(most, state.tombstones());
                 raisedRound = state.size() < fewest ? view.round() : raisedRound;
                 fewest = Math.min(fewest, state.size());

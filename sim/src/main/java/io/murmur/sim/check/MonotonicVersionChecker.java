@@ -2,6 +2,7 @@ package io.murmur.sim.check;
 
 import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
 
+import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>a newer entry replaces it,
  * <li>it has scope group, and so stays behind when the agent or its owner changes groups; it may return with the
- *     same value before the next check,
+ *     same value before the next check, and a fact with any value,
  * <li>the agent's watermark covers it; {@link DurabilityChecker} judges such a value,
  *   <li>the agent's clock has just been set back: since the last check, it may have received a newer entry and dropped
  *       that as too far ahead, or
@@ -86,8 +87,9 @@ public final class MonotonicVersionChecker implements Checker {
         now.trie().forEachMissing(before.trie(), entry -> {
             Entry held = now.get(entry.key());
             boolean collected = entry.version() <= view.watermark(agent);
-            boolean refetched =
-                    held != null && held.kind() == Kind.INLINE && Arrays.equals(held.value(), entry.value());
+            boolean refetched = held != null
+                    && held.kind() == Kind.INLINE
+                    && (Arrays.equals(held.value(), entry.value()) || FactNames.of(entry) != null);
             boolean regrouped = (held == null || moved || refetched) && entry.scope() == Scope.GROUP;
             boolean corrected = held != null
                     && Version.millis(entry.version()) - Version.millis(held.version())

@@ -82,7 +82,7 @@ final class OperationChecks {
                 last = agent.state();
                 int[] facts = new int[1];
                 last.trie().forEach(entry -> facts[0] += entry.isTombstone() || FactNames.of(entry) == null ? 0 : 1);
-                if (facts[0] > Math.max(max, (long) perGroup * agent.roster().live() / members)) {
+                if (facts[0] > Math.max(max, (long) perGroup * agent.roster().size() / members)) {
                     if (exceeded) {
                         add(
                                 BOUNDED,
