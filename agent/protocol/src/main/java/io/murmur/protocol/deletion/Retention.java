@@ -135,7 +135,7 @@ final class Retention {
         }
     }
 
-    /** Tells the extension up to when this agent has every lasting member's writes, if it can know that. */
+    /** Reports to the extension up to when this agent has every lasting member's writes, if it can know that. */
     private void offerSpread(GossipSettings settings) {
         long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
         if (settlement.isConnectedFor(waitMillis * NANOS_PER_MILLI)

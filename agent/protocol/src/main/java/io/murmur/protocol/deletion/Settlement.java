@@ -68,7 +68,7 @@ final class Settlement {
         absentNanos = gossip.sync().isAbsenceKnown() ? local.nowNanos() : absentNanos;
         ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
-            // After a step of the clock, a version no longer tells an entry's age, so the wait starts again.
+            // After a step of the clock, a version no longer gives an entry's age, so the wait starts again.
             restart();
         } else if (sawAbsence || local.peers() == 0 || gossip.sync().isAbsenceKnown()) {
             sawAbsence = local.peers() == 0 || gossip.sync().isAbsenceKnown();

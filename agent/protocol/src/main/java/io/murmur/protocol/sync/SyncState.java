@@ -1,6 +1,6 @@
 package io.murmur.protocol.sync;
 
-/** Whether an agent has its peers' entries. {@link Synchronisation#isSynchronised} tells whether it ever had them. */
+/** Whether an agent has its peers' entries. {@link Synchronisation#isSynchronised} returns whether it ever had them. */
 public enum SyncState {
     /** It has started without a history, and has yet to match a peer. */
     NEW,

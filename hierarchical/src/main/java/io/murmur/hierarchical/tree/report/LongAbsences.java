@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Tells the top leader when an absence last took longer than a split or a merge. While ephemeral members come and go,
+ * Notifies the top leader when an absence last took longer than a split or merge. While ephemeral members come and go,
  * some group is always splitting or merging, so waiting for a swarm without any absence might never end.
  */
 final class LongAbsences {
