@@ -18,7 +18,7 @@
     <dependency>
       <groupId>io.murmur</groupId>
       <artifactId>murmur-client</artifactId>
-      <version>0.8.0-SNAPSHOT</version>
+      <version>0.9.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 

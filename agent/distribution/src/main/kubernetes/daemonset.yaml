@@ -34,7 +34,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: agent
-          image: localhost/murmur:0.8.0-SNAPSHOT
+          image: localhost/murmur:0.9.0-SNAPSHOT
           env:
             - name: MURMUR_AGENT_NAME
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}

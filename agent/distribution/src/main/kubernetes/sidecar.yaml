@@ -22,7 +22,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: murmur
-          image: localhost/murmur:0.8.0-SNAPSHOT
+          image: localhost/murmur:0.9.0-SNAPSHOT
           restartPolicy: Always   # a sidecar: it starts before the application and stops after it
           env:
             - name: MURMUR_AGENT_NAME

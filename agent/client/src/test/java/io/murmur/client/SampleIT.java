@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class SampleIT {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
-    private static final String VERSION = "0.8.0-SNAPSHOT";
+    private static final String VERSION = "0.9.0-SNAPSHOT";
     private static final Pattern ACTING = Pattern.compile("(\\d+) term (\\d+): (\\w+) begins");
 
     private final List<Process> applications = new ArrayList<>();
