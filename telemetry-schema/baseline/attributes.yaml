@@ -58,6 +58,9 @@ attributes:
         - {id: discarded, value: discarded, brief: "The agent discarded values after a long absence, and can still restore them. Reported only while that lasts.", stability: development}
         - {id: waiting, value: waiting, brief: "A busy swarm has deferred the join of the agent. Reported only while that lasts.", stability: development}
         - {id: horizon, value: horizon, brief: "The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. Reported only while that lasts.", stability: development}
+        - {id: incomplete, value: incomplete, brief: "The agent lacks entries that did not fit, so it is unready and rejects reads. Reported only while that lasts.", stability: development}
+        - {id: values, value: values, brief: "The agent lacks large values that no peer supplies, or that do not fit. Reported only while that lasts.", stability: development}
+        - {id: throttled, value: throttled, brief: "Writes at the agent keep waiting for the other agents to apply the earlier ones. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.
@@ -476,6 +479,7 @@ attributes:
         - {id: subscription, value: subscription, brief: A subscription to a service changed., stability: development}
         - {id: facts, value: facts, brief: "It dropped facts of former members, or wrote its own again.", stability: development}
         - {id: owners, value: owners, brief: It declared owners of expiring keys gone., stability: development}
+        - {id: handover, value: handover, brief: It ended the handover of its entries and values as it left., stability: development}
         - {id: refusal, value: refusal, brief: It refused a message or a claim that it could not trust., stability: development}
   - key: murmur.clock.change
     stability: development
@@ -680,6 +684,11 @@ attributes:
     stability: development
     brief: The number of facts that were dropped or rewritten.
     examples: [3]
+  - key: murmur.handover.unconfirmed.count
+    type: int
+    stability: development
+    brief: The number of entries that no peer confirmed to a leaving agent.
+    examples: [0]
   - key: murmur.owner.count
     type: int
     stability: development

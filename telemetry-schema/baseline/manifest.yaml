@@ -1,4 +1,4 @@
-schema_url: https://murmur.invalid/schemas/0.7.0
+schema_url: https://murmur.invalid/schemas/0.8.0
 description: Every signal that Murmur, the gossip swarm agent, emits.
 stability: development
 dependencies:

@@ -207,6 +207,38 @@ metrics:
     unit: "By"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.state.limit
+    stability: development
+    requirement_level: recommended
+    brief: The size of entries at which the agent rejects writes. Each entry counts as its size plus 256 bytes.
+    instrument: updowncounter
+    unit: "By"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.state.utilization
+    stability: development
+    requirement_level: recommended
+    brief: The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1.
+    instrument: gauge
+    unit: "{limit}"
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.state.lag
+    stability: development
+    requirement_level: recommended
+    brief: Time that the other agents take to apply the agent's writes, or 0 unless it has just written many.
+    instrument: gauge
+    unit: s
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.content.missing
+    stability: development
+    requirement_level: recommended
+    brief: Number of large values that the agent should store and lacks, including those that it is fetching.
+    instrument: updowncounter
+    unit: "{content}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
   - name: murmur.content.fetches
     stability: development
     requirement_level: recommended
@@ -595,6 +627,14 @@ metrics:
     attributes:
       - ref: murmur.fact.action
         requirement_level: required
+  - name: murmur.handover.unconfirmed
+    stability: development
+    requirement_level: recommended
+    brief: Number of entries that the agent left at risk when its handover failed.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
   - name: murmur.owner.expirations
     stability: development
     requirement_level: recommended

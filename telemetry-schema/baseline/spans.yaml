@@ -241,6 +241,9 @@ spans:
       - ref: murmur.owner.count
         requirement_level:
           conditionally_required: If owners were declared gone.
+      - ref: murmur.handover.unconfirmed.count
+        requirement_level:
+          conditionally_required: If a handover ended.
   - type: murmur.election.internal
     kind: internal
     stability: development
