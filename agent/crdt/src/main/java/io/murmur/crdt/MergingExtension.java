@@ -8,7 +8,6 @@ import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.state.Entry;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A protocol extension that keeps values that merge. They work alike in a flat swarm and in a tree. */
@@ -60,11 +59,6 @@ public abstract class MergingExtension implements Extension {
         return part != null
                 && part.kind() == ValueKind.COUNTER
                 && Counter.read(merging().parts(), part.name()).ignores(part);
-    }
-
-    @Override
-    public final List<Entry> lateWrites() {
-        return merging == null ? List.of() : merging.lateWrites();
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.state.Entry;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The counters, sets, maps, maxima and minima at one agent. Created when the agent first meets one. */
@@ -93,10 +92,6 @@ public final class MergingValues {
         if (counters != null) {
             counters.flush();
         }
-    }
-
-    List<Entry> lateWrites() {
-        return counters == null ? List.of() : counters.lateWrites();
     }
 
     /** Folds counters when it is this agent's turn. See {@link Extension#onSettled}. */

@@ -7,7 +7,6 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
@@ -50,9 +49,6 @@ public final class CounterWriter {
     private final Receipts receipts;
     private boolean timerSet;
 
-    /** Null until this agent writes a short share. */
-    private @Nullable LateShares late;
-
     /** Creates the writer, which recovers the receipts of earlier runs from their shares. */
     public CounterWriter(AgentContext local, Parts parts) {
         this.local = local;
@@ -65,9 +61,6 @@ public final class CounterWriter {
 
     /** Handles an applied part. A share that this agent gossiped but did not save may return after a restart. */
     public void onPart(Entry entry) {
-        if (late != null) {
-            late.onPart(entry);
-        }
         Part part = entry.owner() == local.id() ? Part.read(entry) : null;
         if (part != null && part.kind() == ValueKind.COUNTER) {
             receipts.recover(part, local.id());
@@ -188,9 +181,6 @@ public final class CounterWriter {
         if (unwritten.containsKey(name)) {
             flush(agent); // the next share may be a new one, which lacks these additions
         }
-        if (late == null && next.isShort()) {
-            late = new LateShares(local.id(), agent.sync());
-        }
         Outcome outcome = agent.put(local.nowNanos(), next.key(name), next.value(), Scope.SWARM);
         if (outcome instanceof Outcome.Written) {
             own.update(next);
@@ -218,11 +208,6 @@ public final class CounterWriter {
             own.written(local.nowNanos());
         });
         unwritten.clear();
-    }
-
-    /** See {@link Extension#lateWrites}. */
-    public List<Entry> lateWrites() {
-        return late == null ? List.of() : late.entries();
     }
 
     /** Handles the timer of kind {@link TimerKinds#COUNTERS}. */

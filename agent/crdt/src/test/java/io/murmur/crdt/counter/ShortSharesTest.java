@@ -122,18 +122,6 @@ class ShortSharesTest {
         assertEquals(Obstacle.NONE, leave(job));
     }
 
-    @Test
-    void aJobReportsAnAdditionThatCameTooLate() {
-        int job = addAtJob(1);
-        swarm.network().only((from, to) -> from != job && to != job);
-        counting.add(job, 10);
-        swarm.run(150 * SECOND);
-        swarm.network().heal();
-        swarm.run(30 * SECOND);
-
-        assertEquals(Obstacle.LATE, leave(job));
-    }
-
     private Obstacle leave(int job) {
         swarm.act(job, agent -> agent.leave(swarm.nowNanos(), 10 * SECOND));
         swarm.run(11 * SECOND);

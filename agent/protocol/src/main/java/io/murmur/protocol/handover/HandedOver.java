@@ -22,9 +22,7 @@ public record HandedOver(List<Entry> atRisk, Obstacle obstacle) implements Event
         /** A peer had no room. */
         FULL,
         /** A peer was still responding. */
-        DEADLINE,
-        /** The agent was cut off, and the swarm has folded its counters meanwhile. */
-        LATE
+        DEADLINE
     }
 
     public HandedOver {

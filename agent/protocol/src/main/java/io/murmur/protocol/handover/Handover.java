@@ -324,9 +324,6 @@ public final class Handover {
             }
         }));
         Obstacle obstacle = obstacle(atRisk);
-        if (atRisk.addAll(gossip.extension().lateWrites()) && obstacle == Obstacle.NONE) {
-            obstacle = Obstacle.LATE;
-        }
         open.clear();
         lacking.clear();
         waiting.clear();

@@ -5,7 +5,6 @@ import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
-import java.util.List;
 
 /**
  * An additional protocol that runs inside the agent, and shares its datagrams, timers, roster and state. It is called
@@ -140,11 +139,6 @@ public interface Extension {
     /** Returns whether {@link #outranks} may apply to an entry. It saves a lookup for all others. */
     default boolean isRanked(Entry entry) {
         return false;
-    }
-
-    /** Returns this agent's writes that became obsolete before any peer had confirmed them. */
-    default List<Entry> lateWrites() {
-        return List.of();
     }
 
     /** Returns whether an entry has no effect any more. */

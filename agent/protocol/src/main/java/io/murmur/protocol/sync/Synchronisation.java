@@ -307,11 +307,6 @@ public final class Synchronisation {
         return reliesOnLasting() ? lastingMillis : sharedMillis();
     }
 
-    /** Like {@link #confirmedMillis}, but any peer counts until the agent has matched a lasting member. */
-    public long matchedMillis() {
-        return lastingMillis > 0 ? lastingMillis : sharedMillis();
-    }
-
     /** Handles a write of this agent. */
     public void onWritten(long version) {
         writtenMillis = local.self().ephemeral() ? Version.millis(version) : 0;

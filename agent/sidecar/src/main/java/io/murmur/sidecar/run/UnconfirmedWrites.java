@@ -75,7 +75,6 @@ final class UnconfirmedWrites {
             case NONE, PEERS_LEFT -> "its peers have left too";
             case UNREACHABLE -> "its peers are dead or unreachable";
             case FULL -> "its peers have no room";
-            case LATE -> "it was cut off for too long after an addition";
             case DEADLINE -> "the transfer did not finish in time";
         };
     }
