@@ -98,7 +98,10 @@ public final class DoctorCommand extends ApiCommand {
         } else {
             findings.forEach(out()::println);
             if (swarm != null && admission != null) {
-                describe(swarm, findings.isEmpty(), voters == null);
+                describe(
+                        swarm,
+                        findings.isEmpty(),
+                        voters == null || voters.line().endsWith(VoterCheck.FRAGILE));
                 capacity.forEach(out()::println);
                 notes.forEach(out()::println);
                 admission.notes().forEach(out()::println);

@@ -4,6 +4,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import java.util.List;
@@ -11,14 +12,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of {@code murmur doctor} that names the voters that have left or died.
+ * The part of {@code murmur doctor} that names the voters that have left or died, or says that none may.
  *
  * @param lost whether the others hold no quorum; otherwise the line is a warning
  */
-record VoterCheck(String line, boolean lost) {
+public record VoterCheck(String line, boolean lost) {
+    public static final String FRAGILE = "if one voter loses its disk, nothing is decided until the swarm starts over"
+            + " with a new authority. Four voters of equal weight tolerate that";
+
     private static final int NAMED_MAX = 5;
 
-    /** Returns null if no voter is known to be absent. */
+    /** Returns null if no voter is known to be absent, and one may be lost. */
     static @Nullable VoterCheck of(Client client) {
         VotersDocument known;
         try {
@@ -30,7 +34,8 @@ record VoterCheck(String line, boolean lost) {
                 .filter(voter -> Boolean.FALSE.equals(voter.reachable()) && !voter.revoked())
                 .toList();
         if (absent.isEmpty()) {
-            return null;
+            EpochDocument epoch = known.epoch();
+            return epoch != null && epoch.failures() == 0 ? new VoterCheck("voters: " + FRAGILE, false) : null;
         }
         String names = absent.stream()
                 .limit(NAMED_MAX)

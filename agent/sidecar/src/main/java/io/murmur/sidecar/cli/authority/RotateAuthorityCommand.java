@@ -22,9 +22,11 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,9 +41,9 @@ import picocli.CommandLine.Option;
         name = "rotate",
         description = {
             "Replace the authority of a running swarm, through any one agent.",
-            "The new key signs the revocations, voters, delegations and passports again. Once all live agents have"
-                    + " theirs, the old key is retired. Exits with 1 if a step is not confirmed in time. After that or"
-                    + " an interruption, run it again."
+            "The new key signs the revocations, voters, delegations and passports again. Once all agents have"
+                    + " theirs, the old key is retired. Exits with 1 if a step is not confirmed in time, or a lasting"
+                    + " member stays dead. After that or an interruption, run it again."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -81,8 +83,9 @@ public final class RotateAuthorityCommand extends ApiCommand {
 
     @Option(
             names = "--force",
-            description = "Go on when a step times out. This cuts off the agents that have not confirmed it,"
-                    + " which must be fewer than half of the live ones.")
+            description =
+                    "Go on without dead members, and when a step times out. This cuts off the agents that have not confirmed it,"
+                            + " which must be fewer than half of the live ones.")
     private boolean force;
 
     @Mixin
@@ -100,6 +103,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
                     "the old key is still the current one. Pass its secret key with --key, or put the new public key"
                             + " before it in security.authority at every agent");
         }
+        var _ = awaitAll(former);
         Authority successor = successor(isFirst, former);
         Bytes next = successor.publicKey();
         if (isFirst && old != null) {
@@ -110,7 +114,10 @@ public final class RotateAuthorityCommand extends ApiCommand {
         } else if (trusted().size() > 1) {
             awaitTrust(next);
         }
-        carryOver(former, successor);
+        // An agent that returns during the wait may bring revocations, and lacks its new passport.
+        do {
+            carryOver(former, successor);
+        } while (awaitAll(former));
         if (!keepOld) {
             order(successor, List.of(next));
             await(
@@ -171,10 +178,39 @@ public final class RotateAuthorityCommand extends ApiCommand {
             OutputFile.write(list, revocations.file());
             say("saved " + keys + " and " + list);
         }
-        if (Boolean.TRUE.equals(revocations.partial())) {
-            warn(
-                    "that list is partial, so this agent may be cut off. If it is, stop this command: agents behind a partition are excluded once the old key is retired");
+    }
+
+    /**
+     * Waits for the agents that the retirement would shut out, because only they may hold some revocation. Returns
+     * whether there were any.
+     */
+    private boolean awaitAll(Bytes former) throws IOException, InterruptedException {
+        boolean waits = !keepOld && !force && trusted().contains(former) && !absent().isEmpty();
+        if (waits) {
+            steps.await(
+                    this,
+                    "The old key is still trusted. Reconnect the agents, or `murmur forget` those that are gone for"
+                            + " good. --keep-old goes on and lets them return, and --force shuts them out",
+                    this::absent);
         }
+        return waits;
+    }
+
+    /** Says who may be behind a partition; empty if nobody is. */
+    private String absent() {
+        RevocationsDocument list = Json.read(client().get("/v1/revocations"), RevocationsDocument.class);
+        Set<String> removed = new HashSet<>(Objects.requireNonNullElse(list.retiredIds(), List.of()));
+        list.revocations().stream().filter(each -> !each.renewed()).forEach(each -> removed.add(each.agent()));
+        String dead = new MemberPages(client(), "&status=dead", Duration.ZERO)
+                .readAll(Integer.MAX_VALUE).members().stream()
+                        .filter(each -> !each.isEphemeral() && !removed.contains(each.id()))
+                        .limit(DEAD_MAX)
+                        .map(each -> Display.line(each.name().isEmpty() ? each.id() : each.name()))
+                        .collect(Collectors.joining(", "));
+        if (!dead.isEmpty()) {
+            return "these members are dead: " + dead;
+        }
+        return Boolean.TRUE.equals(list.partial()) ? "this agent's list of revocations is partial" : "";
     }
 
     private Path formerFile(Bytes former, String suffix) {
@@ -287,14 +323,9 @@ public final class RotateAuthorityCommand extends ApiCommand {
                         ? "the old key " + id(former) + " is still trusted. To retire it, repeat without --keep-old"
                         : "the old key " + id(former)
                                 + " is retired. An agent that was off needs `murmur join --again`, or a new passport");
-        String dead = new MemberPages(client(), "&status=dead", Duration.ZERO)
-                .readAll(DEAD_MAX).members().stream()
-                        .filter(each -> !each.isEphemeral())
-                        .limit(DEAD_MAX)
-                        .map(each -> Display.line(each.name()))
-                        .collect(Collectors.joining(", "));
-        if (!dead.isEmpty()) {
-            out.println("dead agents that may have missed it: " + dead);
+        String absent = absent();
+        if (!absent.isEmpty()) {
+            out.println("some agents may have missed it: " + absent);
         }
         out.println(
                 "join tokens and their ephemeral members have ended: create new ones with `murmur invite`. Sign rolls and attestations again");

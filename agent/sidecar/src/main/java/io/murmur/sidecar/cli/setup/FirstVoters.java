@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.setup;
 
 import io.murmur.config.Config;
 import io.murmur.sidecar.cli.admin.MachineCheck;
+import io.murmur.sidecar.cli.admin.VoterCheck;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
@@ -35,6 +36,9 @@ record FirstVoters(Config config, int count, Path keyFile, Consumer<String> say)
         Client client = new Client(
                 MachineCheck.api(config), ApiCommand.token(environment), ApiCommand.authorities(environment));
         say.accept("the voters are appointed once " + count + " agents have joined");
+        if (count < 4) {
+            say.accept("warning: " + VoterCheck.FRAGILE);
+        }
         try {
             List<MemberDocument> voters = await(client);
             var _ = Appointments.found(

@@ -54,13 +54,20 @@ public final class Appointments {
             throw new Failure(
                     Failure.MISUSE, "a swarm has 1 to " + Epoch.VOTERS_MAX + " voters, and these are " + ids.size());
         }
-        if (replace
-                != (Json.read(client.get("/v1/voters"), VotersDocument.class).epoch() != null)) {
+        VotersDocument current = Json.read(client.get("/v1/voters"), VotersDocument.class);
+        if (replace != (current.epoch() != null)) {
             throw new Failure(
                     Failure.NEGATIVE,
                     replace
                             ? "this agent knows no voters to replace; for the first voters, omit --replace"
                             : "the swarm has voters; to replace them all with these, repeat with --replace");
+        }
+        if (replace && !Boolean.TRUE.equals(current.hasQuorum())) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    "the reachable voters hold no quorum, so they cannot hand over. Restart or reconnect the others"
+                            + " (`murmur voters`). If they are gone for good, see \"After a lost quorum\" in"
+                            + " docs/guides/voting.md");
         }
         requireUnrevoked(client, ids);
         Epoch previous = replace ? previous(client, authority) : null;
