@@ -20,6 +20,7 @@ export const REMEDIES = {
   passport: ['Get this agent a new passport, as the reason says.', ['health']],
   enrolment: ['Give the agent a valid join token, and check that an issuer is running and reachable.', ['health']],
   delegation: ['Renew the delegation with the key of the authority.', ['health']],
+  issuer: ['Free or repair the disk of the issuer.', ['health']],
   authority: ['Make the file in security.authority valid and writable.', ['health']],
   renewal: ['Replace the join token or the passport before it expires.', ['health']],
   tokens: ['Fix the tokens file. The agent reloads it automatically.', ['health']],

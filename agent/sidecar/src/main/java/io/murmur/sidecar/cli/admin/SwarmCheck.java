@@ -94,6 +94,8 @@ record SwarmCheck(
         return switch (tag) {
             case STORE ->
                 "store: " + member + " cannot save to its disk, so it does not vote. Free or repair that disk";
+            case ISSUER ->
+                "issuer: " + member + " cannot write to its disk, so it admits only jobs. Free or repair that disk";
             case MEMORY ->
                 "memory: " + member + " is full or nearly full, so it may reject writes and miss those of others."
                         + " `murmur health` there says whether to wait, delete entries or raise a limit";

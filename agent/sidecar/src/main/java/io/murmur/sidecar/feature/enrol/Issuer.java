@@ -32,6 +32,7 @@ final class Issuer {
     private final Duration returnWithin;
     private final Consumer<Refusal> refusals;
     private final Log enrolled;
+    private final IssuerDisk disk;
     private final Map<Denial, Long> loggedMillis = new EnumMap<>(Denial.class);
 
     /** Saves an enrolment durably. */
@@ -47,7 +48,8 @@ final class Issuer {
             Trust trust,
             Duration returnWithin,
             Consumer<Refusal> refusals,
-            Log enrolled) {
+            Log enrolled,
+            IssuerDisk disk) {
         this.key = key;
         this.delegation = delegation;
         this.tokens = tokens;
@@ -55,6 +57,7 @@ final class Issuer {
         this.returnWithin = returnWithin;
         this.refusals = refusals;
         this.enrolled = enrolled;
+        this.disk = disk;
     }
 
     /** Returns the delegation that is in force, or null. */
@@ -143,9 +146,7 @@ final class Issuer {
             }
             return denial;
         } catch (IOException e) {
-            if (isLogDue(Denial.DISK)) {
-                LOG.log(Logger.Level.ERROR, "cannot record the use of a join token, so no agent can enrol: " + e);
-            }
+            disk.onFailure(e);
             return Denial.DISK;
         }
     }

@@ -45,7 +45,7 @@ final class Announcements {
             boolean active = tag.trouble == null
                     ? isSmall.getAsBoolean()
                     : !troubles.reason(tag.trouble).isEmpty();
-            boolean alone = tag == TroubleTag.STORE;
+            boolean alone = tag == TroubleTag.STORE || tag == TroubleTag.ISSUER;
             if (active == announced.contains(tag)
                     || (active && !alone && holders.applyAsLong(tag) >= TroubleTag.NAMED_MAX)) {
                 due.remove(tag);

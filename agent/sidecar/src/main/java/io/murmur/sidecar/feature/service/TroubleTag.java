@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** A tag with which an agent announces a trouble, so that any member can name it. */
 public enum TroubleTag {
     STORE(Trouble.STORE, "murmur.store", "failing"),
+    ISSUER(Trouble.ISSUER, "murmur.issuer", "failing"),
     MEMORY(Trouble.MEMORY, "murmur.memory", "full"),
     HORIZON(Trouble.HORIZON, "murmur.horizon", "short"),
     VALUES(Trouble.VALUES, "murmur.values", "missing"),

@@ -248,7 +248,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
             case ISOLATED -> AgentTrouble.ISOLATED;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
-            case ENROLMENT, DELEGATION -> AgentTrouble.ENROLMENT;
+            case ENROLMENT, DELEGATION, ISSUER -> AgentTrouble.ENROLMENT;
             case RENEWAL -> AgentTrouble.RENEWAL;
             case QUORUM -> AgentTrouble.QUORUM;
             case PASSPORT -> null; // has its own gauge, which only agents with passports export

@@ -42,6 +42,8 @@ public enum Trouble {
     ENROLMENT(true),
     /** The issuer's delegation is invalid or revoked, or expires soon. */
     DELEGATION(true),
+    /** The issuer cannot write its tokens or enrolments. */
+    ISSUER(true),
     /** A long-lived join token, or a long-lived passport that the authority signed, expires soon. */
     RENEWAL(true),
     /** The API's token file is invalid. */

@@ -64,6 +64,29 @@ class EphemeralMembersIT {
     }
 
     @Test
+    void anIssuerThatCannotWriteAdmitsJobsAndIsNamedUntilItCan() throws Exception {
+        swarm.enrol("ben");
+        Path data = swarm.file("issuer");
+        List<Path> obstacles = List.of(data.resolve("ephemeral-enrolments/x"), data.resolve("issuer.probe/x"));
+        for (Path obstacle : obstacles) {
+            Files.createDirectories(obstacle);
+        }
+
+        enrol("job");
+
+        for (String name : List.of("issuer", "ben")) {
+            Eventually.read(
+                    () -> swarm.at(name, "doctor"),
+                    run -> run.code() == 1 && run.out().contains("issuer: "));
+        }
+        for (Path obstacle : obstacles) {
+            Files.delete(obstacle);
+            Files.delete(data.resolve(obstacle.getName(data.getNameCount())));
+        }
+        Eventually.until(() -> swarm.at("ben", "doctor").code() == 0);
+    }
+
+    @Test
     void theTokenMakesAnAgentEphemeralUnlessItHasAPassport() throws IOException {
         Path file = Files.writeString(swarm.file("job.yaml"), swarm.authority.settings("job"));
         Map<String, Setting> options = Map.of("security.joinToken", new Setting("--token", token));

@@ -89,7 +89,15 @@ final class TestIssuer {
         delegationFile = own.resolve("issuer.delegation");
         delegation = new OwnDelegation(delegationFile, key.publicKey(), world.trust, troubles);
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, enrolled::add);
+        issuer = new Issuer(
+                key,
+                delegation,
+                tokens,
+                world.trust,
+                world.returnWithin,
+                refusals::add,
+                enrolled::add,
+                new IssuerDisk(tokenDirectory, troubles));
         delegate("fleet", 365);
     }
 
@@ -111,7 +119,15 @@ final class TestIssuer {
 
     void restart() {
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, enrolled::add);
+        issuer = new Issuer(
+                key,
+                delegation,
+                tokens,
+                world.trust,
+                world.returnWithin,
+                refusals::add,
+                enrolled::add,
+                new IssuerDisk(tokenDirectory, troubles));
     }
 
     /** Creates a token that is valid for a day. */
