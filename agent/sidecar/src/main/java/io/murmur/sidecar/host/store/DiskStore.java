@@ -5,6 +5,7 @@ import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.wire.SavedTreeCodec;
 import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -384,6 +386,7 @@ public final class DiskStore implements Store, Saver.Source {
         synchronized (this) {
             source = agent;
         }
+        Set<Hash> earlier = contents.hashes();
         SavedState saved;
         List<DiscardedValue> restorable;
         synchronized (discarded) {
@@ -408,7 +411,7 @@ public final class DiskStore implements Store, Saver.Source {
         StoreFile.write(written, file.elections);
         file.write(decisions);
         if (saved != null) {
-            file.write(saved, contents, restorable);
+            file.write(saved, earlier, contents, restorable);
             synchronized (this) {
                 facts.put(WATERMARK, bytes(saved.state().watermark()));
                 facts.put(REFUSED, bytes(saved.history().refused() ? 1 : 0));

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.host.store;
 
+import static java.util.stream.Collectors.toCollection;
+
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -64,6 +66,9 @@ final class StoreFile {
 
     private @Nullable List<DiscardedValue> discardedWritten;
     private boolean decisionsWritten;
+
+    /** The keys of {@link #contents}, once they are read. Listing that map reads all its values from the disk. */
+    private @Nullable Set<Hash> contentsWritten;
 
     /** Whether the next commit contains a compaction. */
     private boolean compacted;
@@ -155,10 +160,15 @@ final class StoreFile {
         decisionsWritten = true;
     }
 
-    /** Writes large values before the entries that refer to them, and a value to one map before it leaves another. */
+    /**
+     * Writes large values before the entries that refer to them, and a value to one map before it leaves another.
+     *
+     * @param earlier the large values from before the state was read. It may refer to one that was swept since
+     */
     @SuppressWarnings("ReferenceEquality") // the list is the same until it changes
-    void write(SavedState held, ContentStore values, List<DiscardedValue> restorable) {
-        write(values);
+    void write(SavedState held, Set<Hash> earlier, ContentStore values, List<DiscardedValue> restorable) {
+        Set<Hash> unused = addContents(values);
+        unused.removeAll(earlier);
         Set<Hash> obsolete = restorable == discardedWritten ? Set.of() : addDiscarded(restorable);
         write(state, held.state(), entries);
         write(home, held.home(), homeEntries);
@@ -166,6 +176,10 @@ final class StoreFile {
         home = held.home();
         obsolete.forEach(key -> discarded.remove(key.toArray()));
         discardedWritten = restorable;
+        for (Hash content : unused) {
+            contents.remove(content.toArray());
+            contentsWritten().remove(content);
+        }
     }
 
     /** Returns the other keys of the map. */
@@ -241,20 +255,25 @@ final class StoreFile {
         return entry != null && entry.version() == ByteBuffer.wrap(key).getLong();
     }
 
-    /** Writes only the differences. Values are immutable, so comparing hashes suffices. */
-    private void write(ContentStore values) {
-        Set<Hash> held = values.hashes();
-        for (byte[] hash : List.copyOf(contents.keySet())) {
-            if (!held.remove(Hash.read(hash, 0))) {
-                contents.remove(hash);
+    /** Returns the other keys of the map. Values are immutable, so comparing hashes suffices. */
+    private Set<Hash> addContents(ContentStore values) {
+        Set<Hash> others = new HashSet<>(contentsWritten());
+        for (Hash content : values.hashes()) {
+            Bytes fresh = others.remove(content) ? null : values.get(content);
+            if (fresh != null) {
+                contents.put(content.toArray(), fresh.toArray());
+                contentsWritten().add(content);
             }
         }
-        for (Hash fresh : held) {
-            Bytes bytes = values.get(fresh);
-            if (bytes != null) {
-                contents.put(fresh.toArray(), bytes.toArray());
-            }
+        return others;
+    }
+
+    private Set<Hash> contentsWritten() {
+        if (contentsWritten == null) {
+            contentsWritten =
+                    contents.keySet().stream().map(key -> Hash.read(key, 0)).collect(toCollection(HashSet::new));
         }
+        return contentsWritten;
     }
 
     /** Writes the changes, which are durable after the next commit or sync. Returns whether there were any. */
