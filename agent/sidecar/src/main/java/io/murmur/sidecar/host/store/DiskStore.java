@@ -1,5 +1,7 @@
 package io.murmur.sidecar.host.store;
 
+import static io.murmur.sidecar.host.store.StoreFile.INCARNATION;
+
 import io.murmur.disk.DurableFiles;
 import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.model.SavedTree;
@@ -34,13 +36,12 @@ import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in a single file. All data is also in memory, and a {@link Saver} writes the differences to the file, so a
+ * A store in a file with a journal. All data is also in memory, and a {@link Saver} writes the differences to the file, so a
  * disk failure loses nothing while the process lives.
  */
 public final class DiskStore implements Store, Saver.Source {
     private static final String FORMAT = "murmur-store-2";
     private static final String SECRET = "secret";
-    private static final String INCARNATION = "incarnation";
     private static final String LAST_VERSION = "lastVersion";
     private static final String WATERMARK = "watermark";
     private static final String HISTORY = "history";
@@ -61,13 +62,18 @@ public final class DiskStore implements Store, Saver.Source {
     private final Saver saver;
     private final DirectoryClaim claim;
     private volatile Runnable listener = () -> {};
+    private volatile @Nullable Supplier<SavedState> agent;
+
+    /** Whether the store's own data has changed since it was written. The journal has none of it. */
+    private volatile boolean needsCommit;
 
     // guarded by this
     private final Map<String, byte[]> facts;
     private final Map<Long, byte[]> elections;
     private Map<Long, byte[]> written = Map.of();
     private Map<Long, byte[]> durable = Map.of();
-    private @Nullable Supplier<SavedState> agent;
+
+    // confined to the saver's thread
     private @Nullable SavedTree tree;
 
     private DiskStore(
@@ -194,7 +200,7 @@ public final class DiskStore implements Store, Saver.Source {
         }
         DataDirectory.restrict(path);
         long versionMin = dataDir.versionMin();
-        StoreFile file = new StoreFile(dataDir.name(path));
+        StoreFile file = new StoreFile(dataDir, path);
         if (file.version() < versionMin) {
             file.abandon();
             throw new CorruptException("it is truncated, or it is an older copy (to use that, delete agent.version)");
@@ -208,6 +214,11 @@ public final class DiskStore implements Store, Saver.Source {
         public void write(StoreFile file) {
             file.facts.put("format", FORMAT.getBytes(StandardCharsets.US_ASCII));
             file.facts.put(SECRET, owner.secret());
+        }
+
+        @Override
+        public boolean append(StoreFile file) {
+            return false;
         }
 
         @Override
@@ -318,7 +329,7 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     @Override
-    public synchronized void track(Supplier<SavedState> source) {
+    public void track(Supplier<SavedState> source) {
         agent = source;
     }
 
@@ -328,6 +339,7 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     private void changed() {
+        needsCommit = true;
         listener.run();
     }
 
@@ -379,13 +391,44 @@ public final class DiskStore implements Store, Saver.Source {
         }
     }
 
+    @Override
+    public boolean append(StoreFile file) throws IOException {
+        Supplier<SavedState> source = agent;
+        if (source == null) {
+            return false;
+        }
+        SavedState saved = file.heartbeats.toWrite(source.get());
+        boolean membersDue = file.members.isDue(saved, System.nanoTime())
+                && !(file.members.isWritten(saved) && saved.tree().equals(tree));
+        // read after the state, whose entries may refer to new large values
+        if (needsCommit || membersDue) {
+            return false;
+        }
+        Map<String, byte[]> progress = progress(saved);
+        if (!file.append(saved, progress)) {
+            return false;
+        }
+        synchronized (this) {
+            facts.putAll(progress);
+        }
+        return true;
+    }
+
+    /** Returns the facts that change with the entries. */
+    private static Map<String, byte[]> progress(SavedState saved) {
+        return Map.of(
+                LAST_VERSION, bytes(saved.lastVersion()),
+                HEARD, bytes(saved.history().heardVersion()),
+                WATERMARK, bytes(saved.state().watermark()),
+                REFUSED, bytes(saved.history().refused() ? 1 : 0),
+                HISTORY, saved.history().bytes().toArray());
+    }
+
     /** H2 may commit at any time. The watermark and history follow the entries, or stale values would seem current. */
     @Override
     public void write(StoreFile file) {
-        Supplier<SavedState> source;
-        synchronized (this) {
-            source = agent;
-        }
+        needsCommit = false;
+        Supplier<SavedState> source = agent;
         Set<Hash> earlier = contents.hashes();
         SavedState saved;
         List<DiscardedValue> restorable;
@@ -413,9 +456,7 @@ public final class DiskStore implements Store, Saver.Source {
         if (saved != null) {
             file.write(saved, earlier, contents, restorable);
             synchronized (this) {
-                facts.put(WATERMARK, bytes(saved.state().watermark()));
-                facts.put(REFUSED, bytes(saved.history().refused() ? 1 : 0));
-                facts.put(HISTORY, saved.history().bytes().toArray());
+                facts.putAll(progress(saved));
                 snapshot = Map.copyOf(facts);
             }
             StoreFile.write(snapshot, file.facts);
@@ -426,7 +467,7 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     @Override
-    public synchronized boolean isComplete() {
+    public boolean isComplete() {
         return agent != null;
     }
 

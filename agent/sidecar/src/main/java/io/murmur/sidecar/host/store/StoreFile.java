@@ -1,5 +1,7 @@
 package io.murmur.sidecar.host.store;
 
+import static java.nio.ByteBuffer.wrap;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.toCollection;
 
 import io.murmur.protocol.merkle.Hash;
@@ -8,7 +10,11 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.host.store.Journal.Change;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,16 +22,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open H2 MVStore file. States are immutable tries, so diffing against the last one written costs time proportional
+ * An open H2 MVStore file with its {@link Journal}. States are immutable tries, so diffing against the last one written costs time proportional
  * to the change. The first write after opening compares everything. H2 closes the file after a failure, so the caller
  * needs a new instance. Not thread-safe.
  */
 final class StoreFile {
+    static final String INCARNATION = "incarnation";
+
+    private static final String JOURNAL = "journal";
+    private static final byte[] REMOVED = {};
+
+    // the numbers of the maps in the journal
+    private static final int ENTRIES = 0;
+    private static final int HOME = 1;
+    private static final int FACTS = 2;
 
     private static final int CACHE_MEGABYTES = 1;
     private static final int STORAGE_KEY_BYTES = Long.BYTES + Hash.BYTES;
@@ -59,7 +75,17 @@ final class StoreFile {
     private final MVMap<byte[], byte[]> contents;
     private final MVMap<byte[], byte[]> discarded;
     private final MVMap<String, Long> times;
-    /** The state that the maps contain, or null until they have been compared with one. */
+    private final Journal journal;
+
+    /** The id of the journal's records, while the last commit is synced and has everything else. */
+    private @Nullable Long journalId;
+
+    private long syncedVersion = -1;
+
+    /** The facts of the journal's last record. */
+    private Map<String, byte[]> journaledFacts = Map.of();
+
+    /** The state that the maps and the journal contain, or null until they have been compared with one. */
     private @Nullable State state;
 
     private @Nullable State home;
@@ -76,10 +102,10 @@ final class StoreFile {
     /** One pass over the file for each change. A compaction leaves garbage itself, so a small file would never rest. */
     private long compactionsLeft;
 
-    /** Opens a file, which may be empty. */
-    StoreFile(String name) {
+    /** Opens a file, which may be empty, and replays its journal. */
+    StoreFile(DataDirectory dataDir, Path path) throws IOException {
         file = new MVStore.Builder()
-                .adoptFileStore(new OrderedFileStore(name, CACHE_MEGABYTES, PAGE_BYTES))
+                .adoptFileStore(new OrderedFileStore(dataDir.name(path), CACHE_MEGABYTES, PAGE_BYTES))
                 .autoCommitDisabled()
                 .autoCommitBufferSize(COMMIT_KILOBYTES)
                 .open();
@@ -96,6 +122,85 @@ final class StoreFile {
         decisions = file.openMap("decisions");
         discarded = file.openMap("discarded");
         times = file.openMap("times");
+        journal = new Journal(dataDir);
+        try {
+            if (times.containsKey(JOURNAL)) {
+                journal.read(currentJournalId());
+            }
+            applyJournal();
+        } catch (IOException | RuntimeException e) {
+            abandon();
+            throw e;
+        }
+    }
+
+    /** A release without a journal saves a new incarnation at its start, and so outdates one that a crash has left. */
+    private long currentJournalId() {
+        return times.getOrDefault(JOURNAL, 0L) + Arrays.hashCode(facts.get(INCARNATION));
+    }
+
+    /**
+     * Appends the changed entries and some facts to the journal, where {@link #syncJournal} makes them durable. Returns
+     * false if they need a commit instead.
+     */
+    boolean append(SavedState held, Map<String, byte[]> progress) throws IOException {
+        if (journalId == null || state == null || home == null) {
+            return false;
+        }
+        Difference shared = Difference.of(state, held.state());
+        Difference own = Difference.of(home, held.home());
+        if (shared.bytes() + own.bytes() > Journal.BYTES_MAX) {
+            return false;
+        }
+        List<Change> changes = new ArrayList<>();
+        shared.forEach((key, value) -> changes.add(new Change(ENTRIES, wrap(key), wrap(value))));
+        own.forEach((key, value) -> changes.add(new Change(HOME, wrap(key), wrap(value))));
+        progress.forEach((name, value) -> {
+            if (!Arrays.equals(value, journaledFacts.getOrDefault(name, facts.get(name)))) {
+                changes.add(new Change(FACTS, wrap(name.getBytes(US_ASCII)), wrap(value)));
+            }
+        });
+        if (!changes.isEmpty() && !journal.append(journalId, changes)) {
+            return false;
+        }
+        state = held.state();
+        home = held.home();
+        journaledFacts = progress;
+        return true;
+    }
+
+    void syncJournal() throws IOException {
+        journal.sync();
+    }
+
+    /** Moves the journal's changes into the maps. Call it before any other write. */
+    void applyJournal() throws IOException {
+        journalId = null;
+        journaledFacts = Map.of();
+        List<Change> changes = journal.drain();
+        for (Change change : changes) {
+            if (change.map() == FACTS) {
+                facts.put(
+                        new String(change.key().array(), US_ASCII),
+                        change.value().array());
+            } else {
+                put(
+                        change.map() == HOME ? homeEntries : entries,
+                        change.key().array(),
+                        change.value().array());
+            }
+        }
+        if (!changes.isEmpty()) {
+            times.remove(JOURNAL);
+        }
+    }
+
+    private static void put(MVMap<byte[], byte[]> map, byte[] key, byte[] value) {
+        if (value.length == 0) {
+            map.remove(key);
+        } else {
+            map.put(key, value);
+        }
     }
 
     /** Returns the file's creation time by the wall clock, or 0 for a file of an older release. */
@@ -167,6 +272,10 @@ final class StoreFile {
      */
     @SuppressWarnings("ReferenceEquality") // the list is the same until it changes
     void write(SavedState held, Set<Hash> earlier, ContentStore values, List<DiscardedValue> restorable) {
+        if (state == null || !times.containsKey(JOURNAL)) {
+            // also at the first write, because records of an earlier run may follow an incomplete one
+            times.put(JOURNAL, new SecureRandom().nextLong());
+        }
         Set<Hash> unused = addContents(values);
         unused.removeAll(earlier);
         Set<Hash> obsolete = restorable == discardedWritten ? Set.of() : addDiscarded(restorable);
@@ -195,30 +304,40 @@ final class StoreFile {
         return others;
     }
 
-    @SuppressWarnings("ReferenceEquality") // compared by identity, because equals would hash both states
     private static void write(@Nullable State before, State after, MVMap<byte[], byte[]> map) {
-        if (before == after) {
-            return;
-        }
         if (before == null) {
             compare(after, map);
-            return;
+        } else {
+            Difference.of(before, after).forEach((key, value) -> put(map, key, value));
         }
-        List<Entry> added = new ArrayList<>();
-        List<Entry> removed = new ArrayList<>();
-        before.trie().forEachChange(after.trie(), (old, successor) -> {
-            if (successor != null) {
-                added.add(successor);
-            }
-            if (old != null && (successor == null || successor.version() != old.version())) {
-                removed.add(old);
-            }
-        });
-        // in the map's order, each page is read and written once
-        added.sort(Comparator.comparingLong(Entry::version));
-        removed.sort(Comparator.comparingLong(Entry::version));
-        added.forEach(entry -> map.put(storageKey(entry), entry.encode()));
-        removed.forEach(entry -> map.remove(storageKey(entry)));
+    }
+
+    private record Difference(List<Entry> added, List<Entry> removed) {
+        static Difference of(State before, State after) {
+            List<Entry> added = new ArrayList<>();
+            List<Entry> removed = new ArrayList<>();
+            before.trie().forEachChange(after.trie(), (old, successor) -> {
+                if (successor != null) {
+                    added.add(successor);
+                }
+                if (old != null && (successor == null || successor.version() != old.version())) {
+                    removed.add(old);
+                }
+            });
+            return new Difference(added, removed);
+        }
+
+        long bytes() {
+            return added.stream().mapToLong(Entry::encodedLength).sum() + (long) STORAGE_KEY_BYTES * removed.size();
+        }
+
+        /** Passes storage keys and values in the map's order, so that each page is read and written once. */
+        void forEach(BiConsumer<byte[], byte[]> change) {
+            added.sort(Comparator.comparingLong(Entry::version));
+            removed.sort(Comparator.comparingLong(Entry::version));
+            added.forEach(entry -> change.accept(storageKey(entry), entry.encode()));
+            removed.forEach(entry -> change.accept(storageKey(entry), REMOVED));
+        }
     }
 
     private static void compare(State wanted, MVMap<byte[], byte[]> map) {
@@ -289,9 +408,15 @@ final class StoreFile {
         return changed;
     }
 
-    /** Blocks until all commits are durable. */
-    void sync() {
-        file.sync();
+    /** Blocks until all commits are durable. Returns false if they were already. */
+    boolean sync() {
+        boolean needed = syncedVersion != version();
+        if (needed) {
+            file.sync();
+            syncedVersion = version();
+        }
+        journalId = currentJournalId();
+        return needed;
     }
 
     /** Does a bounded amount of compaction, so that the file stays close to the size of its data. Returns whether there was any to do. */
@@ -308,11 +433,13 @@ final class StoreFile {
     }
 
     void close() {
+        journal.close();
         file.close(0);
     }
 
     /** Closes the file without writing anything. */
     void abandon() {
+        journal.close();
         file.closeImmediately();
     }
 }

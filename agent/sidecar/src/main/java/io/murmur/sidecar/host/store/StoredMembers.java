@@ -82,11 +82,15 @@ final class StoredMembers {
         return postponed;
     }
 
+    boolean isWritten(SavedState held) {
+        return held.roster() == roster
+                && held.contacts().equals(contacts)
+                && held.awaited().equals(awaited);
+    }
+
     /** @param self the agent's own id */
     void write(SavedState held, long self, long nowNanos) {
-        if (held.roster() == roster
-                && held.contacts().equals(contacts)
-                && held.awaited().equals(awaited)) {
+        if (isWritten(held)) {
             return;
         }
         awaited = held.awaited();

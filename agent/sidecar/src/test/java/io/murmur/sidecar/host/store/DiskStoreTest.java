@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.h2.mvstore.MVStore;
@@ -137,6 +138,7 @@ class DiskStoreTest {
             save(store, after, 3);
         }
         assertTrue(Files.readString(file(), ISO_8859_1).contains(secret));
+        Files.writeString(directory.resolve("agent.journal"), secret);
         Files.copy(file(), directory.resolve("agent.mv.damaged"));
 
         DiskStore store = DiskStore.open(directory, CONTENTS_MAX, Duration.ZERO, new Troubles());
@@ -185,6 +187,40 @@ class DiskStoreTest {
         crashed.abandon();
         try (DiskStore store = open()) {
             assertEquals(state, SavedStates.EMPTY.apply(store.restored().entries()));
+        }
+    }
+
+    @Test
+    void aSaveDoesNotReadTheLargeValuesBack() throws StoreException {
+        int valueBytes = 500_000;
+        try (DiskStore store = FaultyDisk.store(directory, new Troubles())) {
+            for (int i = 0; i < 8; i++) {
+                store.contents().restore(Hash.of(i, 0, 0, 0), Bytes.of(new byte[valueBytes]));
+            }
+            save(store, SavedStates.EMPTY, 1);
+            long before = FaultyDisk.bytesRead();
+            store.saveIncarnation(1); // needs a commit
+            save(store, SavedStates.state(1, 2), 2);
+            assertTrue(FaultyDisk.bytesRead() - before < valueBytes);
+        }
+    }
+
+    @Test
+    void aLargeValueStaysWhileTheSavedStateRefersToIt() throws StoreException {
+        Bytes content = Bytes.utf8("large");
+        Hash hash = hasher.value(content.toArray(), 0, content.length());
+        Entry entry = Entry.reference(new Origin(5, 1, Scope.SWARM), SavedStates.bytes("k"), hash, 5, hasher);
+        State state = State.of(List.of(entry));
+        DiskStore crashed = open();
+        crashed.contents().put(hash, content);
+        save(crashed, state, 5);
+        crashed.track(() -> {
+            crashed.contents().sweep(Stream::empty); // the key is deleted just after the state was read
+            return SavedStates.of(state, 5);
+        });
+        crashed.close();
+        try (DiskStore store = open()) {
+            assertEquals(content, store.contents().get(hash));
         }
     }
 
@@ -346,7 +382,8 @@ class DiskStoreTest {
         long peak = 0;
         try (DiskStore store = open()) {
             for (int version = 1; version <= 60; version++) {
-                save(store, SavedStates.state(1, version), version);
+                store.track(saved(SavedStates.state(1, version), version));
+                store.saveIncarnation(store.restored().incarnation() + version); // needs a commit
                 peak = Math.max(peak, Files.size(file()));
             }
         }
@@ -444,8 +481,12 @@ class DiskStoreTest {
     }
 
     private static void save(DiskStore store, State state, long lastVersion) {
-        store.track(() -> SavedStates.of(state, lastVersion));
+        store.track(saved(state, lastVersion));
         store.saved().join();
+    }
+
+    private static Supplier<SavedState> saved(State state, long lastVersion) {
+        return () -> SavedStates.of(state, lastVersion);
     }
 
     private DiskStore open() throws StoreException {

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
@@ -16,6 +17,8 @@ public final class FaultyDisk extends FilePathWrapper {
     private static final String SCHEME = "faulty";
 
     private static volatile Fault fault = Fault.NONE;
+    private static volatile Fault journalFault = Fault.NONE;
+    private static final AtomicLong BYTES_READ = new AtomicLong();
 
     /** H2 creates one instance per path. */
     public FaultyDisk() {}
@@ -46,12 +49,21 @@ public final class FaultyDisk extends FilePathWrapper {
     /** Returns the prefix of the names on this file system, and removes any fault. */
     static String prefix() {
         FilePath.register(new FaultyDisk());
-        fault = Fault.NONE;
+        inject(Fault.NONE);
         return SCHEME + ":";
     }
 
     public static void inject(Fault next) {
+        inject(next, next);
+    }
+
+    static void inject(Fault next, Fault ofJournal) {
         fault = next;
+        journalFault = ofJournal;
+    }
+
+    static long bytesRead() {
+        return BYTES_READ.get();
     }
 
     @Override
@@ -61,24 +73,27 @@ public final class FaultyDisk extends FilePathWrapper {
 
     @Override
     public FileChannel open(String mode) throws IOException {
-        return new Channel(getBase().open(mode));
+        return new Channel(getBase().open(mode), name.endsWith(".journal"));
     }
 
     private static final class Channel extends FileBaseDefault {
         private final FileChannel base;
+        private final boolean isJournal;
 
-        Channel(FileChannel base) {
+        Channel(FileChannel base, boolean isJournal) {
             this.base = base;
+            this.isJournal = isJournal;
         }
 
         @Override
         public synchronized int read(ByteBuffer target, long position) throws IOException {
+            BYTES_READ.addAndGet(target.remaining());
             return base.read(target, position);
         }
 
         @Override
         public synchronized int write(ByteBuffer source, long position) throws IOException {
-            fault.apply(base, source, position);
+            (isJournal ? journalFault : fault).apply(base, source, position);
             return base.write(source, position);
         }
 
@@ -89,7 +104,7 @@ public final class FaultyDisk extends FilePathWrapper {
 
         @Override
         public void force(boolean metadata) throws IOException {
-            fault.apply(base, ByteBuffer.allocate(0), 0);
+            (isJournal ? journalFault : fault).apply(base, ByteBuffer.allocate(0), 0);
             base.force(metadata);
         }
 

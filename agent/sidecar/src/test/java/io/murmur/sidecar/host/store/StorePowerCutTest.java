@@ -28,6 +28,7 @@ class StorePowerCutTest {
     /** The contents at the last sync, and at each commit since. */
     private final List<Map<String, ByteBuffer>> commits = new ArrayList<>(List.of(Map.of()));
 
+    private final String scheme = FaultyDisk.prefix();
     private long syncedVersion;
 
     @TempDir
@@ -51,7 +52,7 @@ class StorePowerCutTest {
 
     /** Releases before 0.6 use H2's own file store. */
     @Test
-    void aFileThatWasLeftOpenSurvivesUpgradesAndDowngrades() {
+    void aFileThatWasLeftOpenSurvivesUpgradesAndDowngrades() throws IOException {
         String name = directory.resolve("agent.mv").toString();
         Map<String, ByteBuffer> expected = new HashMap<>();
         for (int round = 0; round < 10; round++) {
@@ -64,7 +65,7 @@ class StorePowerCutTest {
             }
             earlier.closeImmediately();
 
-            StoreFile file = new StoreFile(name);
+            StoreFile file = open();
             assertEquals(expected, contents(file.decisions));
             for (int i = 0; i < round; i++) {
                 change(file.decisions, expected);
@@ -74,17 +75,20 @@ class StorePowerCutTest {
         }
     }
 
+    private StoreFile open() throws IOException {
+        return new StoreFile(new DataDirectory(directory, scheme), directory.resolve("agent.mv"));
+    }
+
     private void cutPower(int times) throws IOException {
         Path path = directory.resolve("agent.mv");
-        String name = FaultyDisk.prefix() + path;
-        new StoreFile(name).close();
+        open().close();
         byte[] bytes = Files.readAllBytes(path);
         for (int cut = 0; cut <= times; cut++) {
             PowerCut power = new PowerCut(bytes);
             FaultyDisk.inject(power);
             do { // after a crash of the process, its unsynced writes are still at risk
                 power.after(random.nextInt(random.nextBoolean() ? 5 : 60));
-                runUntil(power, name, cut);
+                runUntil(power, cut);
             } while (random.nextInt(4) == 0);
             bytes = power.remains(random);
             assertTrue(bytes.length < 2 << 20, "the file grows after cut " + cut);
@@ -92,9 +96,9 @@ class StorePowerCutTest {
         }
     }
 
-    private void runUntil(PowerCut power, String name, int cut) {
+    private void runUntil(PowerCut power, int cut) throws IOException {
         while (!power.hasHappened()) {
-            StoreFile file = new StoreFile(name);
+            StoreFile file = open();
             Map<String, ByteBuffer> found = contents(file.decisions);
             assertTrue(commits.contains(found), "wrong contents after cut " + cut);
             assertTrue(file.version() >= syncedVersion, "an old version after cut " + cut);

@@ -1,0 +1,153 @@
+package io.murmur.sidecar.host.store;
+
+import io.murmur.disk.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.h2.mvstore.DataUtils;
+import org.h2.store.fs.FilePath;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes since the last commit of a {@link StoreFile}. A record costs one write and one sync, where a commit
+ * rewrites pages and syncs twice. Each record has the id that the commit names, so the file is overwritten from its
+ * start after the next one. Not thread-safe.
+ */
+final class Journal {
+    static final int BYTES_MAX = 1 << 20;
+
+    /** Zeros are written ahead, because a sync is twice as fast if the file's length stays. */
+    private static final int GROWTH_BYTES = 1 << 15;
+
+    /** The checksum of all that follows, the id, and the length of the record. */
+    private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES;
+
+    /** Sets a key of one of the file's maps, or removes it if the value is empty. */
+    record Change(int map, ByteBuffer key, ByteBuffer value) {
+        int length() {
+            return 2 + Integer.BYTES + key.capacity() + value.capacity();
+        }
+    }
+
+    private final DataDirectory dataDir;
+    private final List<Change> changes = new ArrayList<>();
+    private @Nullable FileChannel channel;
+    private int position;
+    private int length;
+    private boolean synced = true;
+
+    Journal(DataDirectory dataDir) {
+        this.dataDir = dataDir;
+    }
+
+    /** Reads the records with an id. The first other or incomplete one ends them, because no later one was synced. */
+    void read(long id) throws IOException {
+        if (Files.notExists(dataDir.journal())) {
+            return;
+        }
+        ByteBuffer file;
+        try (FileChannel earlier = open()) {
+            file = ByteBuffer.allocate((int) Math.min(earlier.size(), BYTES_MAX));
+            if (file.capacity() < HEADER_BYTES) {
+                return;
+            }
+            DataUtils.readFully(earlier, 0, file);
+            if (startsWithRecord(file, id)) {
+                earlier.force(false); // the process may have crashed before its sync
+            }
+        }
+        while (startsWithRecord(file, id)) {
+            ByteBuffer record = take(file, recordLength(file)).position(HEADER_BYTES);
+            while (record.hasRemaining()) {
+                changes.add(new Change(record.get(), take(record, record.get()), take(record, record.getInt())));
+            }
+            file = file.slice();
+        }
+    }
+
+    private static boolean startsWithRecord(ByteBuffer file, long id) {
+        return file.remaining() >= HEADER_BYTES
+                && file.getLong(Integer.BYTES) == id
+                && recordLength(file) >= HEADER_BYTES
+                && recordLength(file) <= file.remaining()
+                && file.getInt(0) == checksum(file);
+    }
+
+    private static int recordLength(ByteBuffer record) {
+        return record.getInt(Integer.BYTES + Long.BYTES);
+    }
+
+    private static int checksum(ByteBuffer record) {
+        CRC32C crc = new CRC32C();
+        crc.update(record.slice(Integer.BYTES, recordLength(record) - Integer.BYTES));
+        return (int) crc.getValue();
+    }
+
+    private static ByteBuffer take(ByteBuffer from, int count) {
+        byte[] bytes = new byte[count];
+        from.get(bytes);
+        return ByteBuffer.wrap(bytes);
+    }
+
+    /** Writes changes as one record, which is durable after the next sync. Returns false if it does not fit. */
+    boolean append(long id, List<Change> added) throws IOException {
+        int bytes = HEADER_BYTES + added.stream().mapToInt(Change::length).sum();
+        int end = position + bytes;
+        if (end > BYTES_MAX) {
+            return false;
+        }
+        int padded = end <= length ? end : Math.ceilDiv(end, GROWTH_BYTES) * GROWTH_BYTES;
+        ByteBuffer record = ByteBuffer.allocate(padded - position);
+        record.putInt(0).putLong(id).putInt(bytes);
+        for (Change change : added) {
+            record.put((byte) change.map).put((byte) change.key.capacity()).put(change.key.array());
+            record.putInt(change.value.capacity()).put(change.value.array());
+        }
+        if (channel == null) {
+            DataDirectory.touch(dataDir.journal());
+            DurableFiles.sync(dataDir.path());
+            channel = open();
+        }
+        DataUtils.writeFully(
+                channel, position, record.putInt(0, checksum(record)).clear());
+        changes.addAll(added);
+        position = end;
+        length = Math.max(length, padded);
+        synced = false;
+        return true;
+    }
+
+    private FileChannel open() throws IOException {
+        return FilePath.get(dataDir.name(dataDir.journal())).open("rw");
+    }
+
+    void sync() throws IOException {
+        if (!synced && channel != null) {
+            channel.force(false);
+            synced = true;
+        }
+    }
+
+    /** Returns the changes, oldest first. The next record must follow a synced commit that has them and a new id. */
+    List<Change> drain() throws IOException {
+        sync(); // H2 may commit a part of them, which only a replay completes
+        List<Change> all = List.copyOf(changes);
+        changes.clear();
+        position = 0;
+        return all;
+    }
+
+    void close() {
+        try {
+            if (channel != null) {
+                channel.close();
+            }
+        } catch (IOException _) {
+            // what was not synced may be lost anyway
+        }
+    }
+}
