@@ -16,6 +16,7 @@ from measure import (
     gossip,
     ledger,
     newcomers,
+    saves,
     simulator,
     starts,
     telemetry,
@@ -78,6 +79,12 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),
         "writes-groups": installed("writes by HTTP, in groups of up to four", partial(agents.writes, own=agents.SMALL)),
+        "saves": [
+            Measurement("one client's write, beside etcd", partial(saves.beside_etcd, scale=options.percent / 100))
+        ],
+        "beside-values": [
+            Measurement("a small write beside large values", partial(saves.beside_values, scale=options.percent / 100))
+        ],
         "telemetry": installed("writes with and without default telemetry", telemetry.writes),
         "calls": [
             Measurement(

@@ -53,12 +53,18 @@ class Clients:
         return Turn(rate, 1000 * (cpu_after - cpu) / writes, (wake_ups_after - wake_ups) / writes)
 
 
-def beside_etcd(build: Build, scale: float) -> Sample:
+@contextmanager
+def clients_and_etcd(scale: float) -> Iterator[tuple[Clients, Callable[[], str]]]:
     if not (shutil.which("etcd") and shutil.which("go")):
         raise Skipped("needs etcd and go")
     with tempfile.TemporaryDirectory(prefix="murmur-measure-") as folder, etcd(Path(folder)) as leading_member:
         clients = Clients(Path(folder) / "clients", TURN_SECONDS * scale)
         output("go", "-C", ROOT / "agent/sidecar/src/test/go", "build", "-buildvcs=false", "-o", clients.program)
+        yield clients, leading_member
+
+
+def beside_etcd(build: Build, scale: float) -> Sample:
+    with clients_and_etcd(scale) as (clients, leading_member):
 
         def etcd_turn() -> dict[int, float]:
             return {count: clients.rate("etcd-grpc", leading_member(), count) for count in CLIENTS}

@@ -28,14 +28,14 @@ NOT_AGENTS = ("C1 Compiler", "C2 Compiler", "fleet-")
 class Side:
     """The agents of one build, in one JVM, with the settings of `murmur init`."""
 
-    def __init__(self, plan: Plan, logs: Path, resources: ExitStack) -> None:
+    def __init__(self, plan: Plan, clients: int, logs: Path, resources: ExitStack) -> None:
         self.fleet = fleet = Fleet(plan, logs, resources)
         fleet.found()
         results([fleet.start(agent) for agent in range(1, plan.agents)])
         if not fleet.wait_for(lambda: len(fleet.ready()) == plan.agents, REQUEST_SECONDS):
             raise Unmeasured(f"the agents of {plan.host.name} are not ready after {REQUEST_SECONDS} s")
         self.apis = [f"http://{fleet.api(agent)}" for agent in range(plan.agents)]
-        apis = self.apis * CONNECTIONS
+        apis = [self.apis[client % plan.agents] for client in range(clients)]
         self.writers = [Writer(api, number, KEYS // len(apis)) for number, api in enumerate(apis)]
         for writer in self.writers:
             resources.enter_context(writer.socket)
@@ -66,12 +66,14 @@ def main(words: Sequence[str], last_release: str) -> int:
     parser = argparse.ArgumentParser(
         prog="murmur measure cost",
         description="Measures the CPU time of a write without that of the JIT compilers. Each BUILD, a commit or a "
-        "checkout in which agent/embedded is built, runs its agents in one JVM. They take turns of 5 s.",
+        "checkout in which agent/embedded is built, runs its agents in one JVM, with data directories in TMPDIR. "
+        "They take turns of 5 s.",
     )
     add = parser.add_argument
     add("--build", metavar="BUILD", help="what to measure; default: this checkout")
     add("--against", metavar="BUILD", default=last_release, help="default: %(default)s, the last release")
     add("--agents", metavar="N", type=positive, default=10, help="default: %(default)s")
+    add("--clients", metavar="N", type=positive, help=f"default: {CONNECTIONS} for each agent")
     add("--turns", metavar="N", type=positive, default=14, help="the first half warms up; default: %(default)s")
     add("--set", metavar="NAME=VALUE", type=setting, action="append", default=[], help="a setting of all agents")
     options = parser.parse_args(words)
@@ -82,7 +84,8 @@ def main(words: Sequence[str], last_release: str) -> int:
         network.isolate()  # after the builds, which may download
         sides = [
             Side(
-                Plan(host, options.agents, 1, settings, is_secure=True, port_offset=1000 * number),
+                Plan(host, options.agents, 1, settings, is_secure=True, port_offset=1000 * number, data=Path(work)),
+                options.clients or CONNECTIONS * options.agents,
                 Path(tempfile.mkdtemp(dir=work)),
                 resources,
             )

@@ -45,6 +45,8 @@ class Plan:
     """Whether the agents have the settings of `murmur init`, and enrol with one token."""
     port_offset: int = 0
     """Lets two fleets run at once."""
+    data: Path = Path("/dev/shm")
+    """The parent of the data directories. Hundreds of agents would queue for one disk."""
 
 
 def ip_address(agent: int) -> str:
@@ -82,8 +84,7 @@ class Fleet:
         """The name of each member that an agent has listed as dead while it ran."""
         self.arrivals: dict[str, dict[int, float]] = defaultdict(dict)
         self.is_founded = False
-        # Hundreds of agents would queue for one disk.
-        self.data = Path(tempfile.mkdtemp(prefix="murmur-fleet-", dir="/dev/shm"))
+        self.data = Path(tempfile.mkdtemp(prefix="murmur-fleet-", dir=plan.data))
         resources.callback(shutil.rmtree, self.data)
         self.authority = Authority(plan.host, self.data / "authority", self.key) if plan.is_secure else None
         self.changes = resources.enter_context((logs / "states.log").open("w", buffering=1))

@@ -18,6 +18,9 @@ var dialects = map[string]func(base, key string) *http.Request{
 	"murmur": func(base, key string) *http.Request {
 		return must(http.NewRequest("PUT", base+"/v1/ledger/"+key, bytes.NewReader(value)))
 	},
+	"murmur-entry": func(base, key string) *http.Request {
+		return must(http.NewRequest("PUT", base+"/v1/entries/"+key, bytes.NewReader(value)))
+	},
 	"etcd-grpc": func(base, key string) *http.Request {
 		// A PutRequest with its fields 1 and 2, in one frame. Every length fits one byte.
 		message := slices.Concat([]byte{1<<3 | 2, byte(len(key))}, []byte(key), []byte{2<<3 | 2, byte(len(value))}, value)
