@@ -321,7 +321,7 @@ paths:
         - name: lifetime
           in: query
           required: false
-          description: An `ephemeral` entry exists only while the agent that wrote it is a live member. `owner` is a synonym.
+          description: An `ephemeral` entry exists only while the agent that wrote it is a live member. `owner` is its old name.
           schema:
             type: string
             enum:
@@ -5208,9 +5208,6 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`callee-busy`: The callee is busy. `calls`: Too many open calls."
-        "501":
-          $ref: "#/components/responses/Problem"
-          description: "`callee-release`: The callee cannot take calls."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
@@ -5309,9 +5306,6 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`callee-busy`: The callee is busy. `calls`: Too many open calls."
-        "501":
-          $ref: "#/components/responses/Problem"
-          description: "`callee-release`: The callee cannot take calls."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
@@ -8311,6 +8305,7 @@ components:
       required:
         - enrolments
         - truncated
+        - issuers
       properties:
         enrolments:
           type: array
@@ -8460,6 +8455,7 @@ components:
       required:
         - shard
         - agent
+        - agentName
         - confirmed
       properties:
         shard:
@@ -8468,10 +8464,10 @@ components:
           description: its shard
         agent:
           type: string
-          description: the name of its agent; empty if no agent is known to have the shard
+          description: the old name of `agentName`
         agentName:
           type: string
-          description: the same as `agent`; older releases omit it
+          description: the name of its agent; empty if no agent is known to have the shard
         confirmed:
           type: boolean
           description: whether its files are free of the values that were deleted or overwritten before the request
@@ -8704,7 +8700,7 @@ components:
       properties:
         kind:
           type: string
-          description: "`silent`, `dead`, `busy`, `release`, `off`, `invalid`, `started`, `evicted`, `truncated`, `unreached`, `entries`, `sampled`, `unasked` or `partial`"
+          description: "`silent`, `dead`, `busy`, `off`, `invalid`, `started`, `evicted`, `truncated`, `unreached`, `entries`, `sampled`, `unasked` or `partial`"
         agents:
           type: integer
           format: int32
@@ -8781,6 +8777,8 @@ components:
         - swarmRoot
         - status
         - troubles
+        - provenSenders
+        - missingValues
       properties:
         live:
           type: boolean
@@ -8822,7 +8820,7 @@ components:
         missingValues:
           type: integer
           format: int32
-          description: "the number of large values that it should store and lacks, including those that it is fetching; older releases omit it"
+          description: "the number of large values that it should store and lacks, including those that it is fetching"
         writeLagMillis:
           type: integer
           format: int64
@@ -8836,6 +8834,7 @@ components:
         - callerName
         - proven
         - timeoutMillis
+        - clockMillis
       properties:
         id:
           type: string
@@ -8862,7 +8861,7 @@ components:
         clockMillis:
           type: integer
           format: int64
-          description: "the agent's monotonic clock at the start of that time, which shows how late the event is read; release 0.4 omits it"
+          description: "the agent's monotonic clock at the start of that time, which shows how late the event is read"
         traceparent:
           type: string
           description: its W3C trace context; absent if it has none
@@ -8906,6 +8905,7 @@ components:
         - port
         - healthy
         - agent
+        - agentId
         - agentName
         - zone
       properties:
@@ -8927,10 +8927,10 @@ components:
           description: why it is unhealthy; absent if it is healthy
         agent:
           type: string
-          description: its agent's id
+          description: the old name of `agentId`
         agentId:
           type: string
-          description: the same as `agent`; older releases omit it
+          description: its agent's id
         agentName:
           type: string
           description: its agent's name
@@ -9030,6 +9030,7 @@ components:
       required:
         - issuers
         - deliverKey
+        - former
       properties:
         issuers:
           type: array
@@ -9052,6 +9053,7 @@ components:
         - untilMillis
         - uses
         - used
+        - deliversKeys
       properties:
         id:
           type: string
@@ -9236,7 +9238,7 @@ components:
           description: increases with every write of the key; 0 if the key is missing
         versionText:
           type: string
-          description: "the version as a string, like that of an entry; older releases omit it"
+          description: "the version as a string, like that of an entry"
         value:
           type: string
           description: "the value as text; absent if it is not UTF-8, or was not read"
@@ -9344,10 +9346,10 @@ components:
           description: the id of an agent that is in contact with one
         agent:
           type: string
-          description: the id of that one; absent unless this agent is the witness
+          description: the old name of `agentId`
         agentId:
           type: string
-          description: the same as `agent`; older releases omit it
+          description: the id of that one; absent unless this agent is the witness
     Lock:
       description: "A lock, semaphore or leader key."
       type: object
@@ -9999,20 +10001,21 @@ components:
       type: object
       required:
         - id
+        - agentId
         - afterMillis
       properties:
         agent:
           type: string
-          description: the agent's name; absent if its group did not respond to the request for names
+          description: the old name of `agentName`
         id:
           type: string
-          description: the agent's id
+          description: the old name of `agentId`
         agentId:
           type: string
-          description: the same as `id`; older releases omit it
+          description: the agent's id
         agentName:
           type: string
-          description: the same as `agent`; older releases omit it
+          description: the agent's name; absent if its group did not respond to the request for names
         answer:
           type: string
           description: the response as text; absent if it is not UTF-8
@@ -10061,6 +10064,7 @@ components:
       required:
         - restore
         - version
+        - versionText
       properties:
         restore:
           type: string
@@ -10071,7 +10075,7 @@ components:
           description: the version of every restored key; later versions and fencing tokens are higher
         versionText:
           type: string
-          description: "the version as a string, like that of an entry; older releases omit it"
+          description: "the version as a string, like that of an entry"
     RestoreRequest:
       description: Describes the backup to restore.
       type: object
@@ -10103,15 +10107,16 @@ components:
       type: object
       required:
         - agent
+        - agentId
         - untilMillis
         - renewed
       properties:
         agent:
           type: string
-          description: the id of the agent whose passport is revoked
+          description: the old name of `agentId`
         agentId:
           type: string
-          description: the same as `agent`; older releases omit it
+          description: the id of the agent whose passport is revoked
         untilMillis:
           type: integer
           format: int64
@@ -10124,6 +10129,9 @@ components:
       type: object
       required:
         - revocations
+        - retiredIds
+        - file
+        - partial
       properties:
         revocations:
           type: array
@@ -10134,10 +10142,10 @@ components:
           type: array
           items:
             type: string
-          description: the ids of the retired issuers that are not revoked; older releases omit it
+          description: the ids of the retired issuers that are not revoked
         file:
           type: string
-          description: "both with their signatures, as the text to save for `murmur verify`; older releases omit it"
+          description: "both with their signatures, as the text to save for `murmur verify`"
         partial:
           type: boolean
           description: "whether the agent may lack some, because it is joining, leaving, full, out of sync or cut off"
@@ -10353,6 +10361,7 @@ components:
         - file
         - signers
         - others
+        - warnings
       properties:
         file:
           type: string
@@ -10371,7 +10380,7 @@ components:
           type: array
           items:
             type: string
-          description: why a verifier with the authority's key and revocations would not count some signers; older releases omit it
+          description: why a verifier with the authority's key and revocations would not count some signers
     SpanRow:
       description: "A span, or several that are folded."
       type: object
@@ -10557,7 +10566,7 @@ components:
           description: the agent's name; absent if this agent does not know it
         supports:
           type: boolean
-          description: "false if it has not responded: it is of an earlier release, down or unreachable"
+          description: "false if it has not responded: it is down or unreachable"
     Swarm:
       description: An overview of the swarm.
       type: object
@@ -10568,6 +10577,7 @@ components:
         - lostGroups
         - waitsFor
         - coverage
+        - horizonMillis
       properties:
         dead:
           type: integer
@@ -10601,7 +10611,7 @@ components:
         horizonMillis:
           type: integer
           format: int64
-          description: how long an agent may now be away and still find the tombstones that it missed; absent before release 0.6
+          description: how long an agent may now be away and still find the tombstones that it missed
     Tags:
       description: The tags of an agent.
       type: object
@@ -10795,16 +10805,20 @@ components:
         - name
         - address
         - incarnation
+        - identity
+        - release
+        - agentId
+        - agentName
       properties:
         version:
           type: string
-          description: the Murmur version
+          description: the old name of `release`
         agent:
           type: string
-          description: "the agent's id, 16 hexadecimal digits"
+          description: the old name of `agentId`
         name:
           type: string
-          description: the name chosen by its operator
+          description: the old name of `agentName`
         address:
           type: string
           description: its gossip address
@@ -10814,16 +10828,16 @@ components:
           description: increases when the agent restarts or refutes a suspicion
         identity:
           type: string
-          description: "identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id; older releases omit it"
+          description: "identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id"
         release:
           type: string
-          description: the same as `version`; older releases omit it
+          description: the Murmur version
         agentId:
           type: string
-          description: the same as `agent`; older releases omit it
+          description: "the agent's id, 16 hexadecimal digits"
         agentName:
           type: string
-          description: the same as `name`; older releases omit it
+          description: the name chosen by its operator
     Voter:
       description: One voter.
       type: object
@@ -10977,7 +10991,7 @@ components:
           description: "the time to live of the entry, such as `30s`"
         lifetime:
           type: string
-          description: '`ephemeral` or its synonym `owner` if the entry expires when its writer dies or leaves'
+          description: '`ephemeral` (formerly `owner`) if the entry expires when its writer dies or leaves'
         ifMatch:
           type: string
           description: the version that the entry must currently have
@@ -11047,6 +11061,7 @@ components:
       type: object
       required:
         - id
+        - clockMillis
       properties:
         id:
           type: string
@@ -11054,7 +11069,7 @@ components:
         clockMillis:
           type: integer
           format: int64
-          description: the agent's monotonic clock; release 0.4 omits it
+          description: the agent's monotonic clock
     Written:
       description: The entries that a batch wrote.
       type: object

@@ -17,8 +17,6 @@ groups:
         expr: "sum by (job, murmur_swarm_name) (murmur_rollup_agents unless on (job, instance) (murmur_leader_term < on (job, murmur_swarm_name, murmur_group_id) group_left () max by (job, murmur_swarm_name, murmur_group_id) (murmur_leader_term)) or on (job, instance) murmur_membership_size{murmur_member_state=\"alive\"} ^ 0) and count by (job, murmur_swarm_name) (murmur_rollup_agents) or sum by (job, murmur_swarm_name) (floor(quantile by (job, murmur_swarm_name, murmur_group_id) (0.5, murmur_membership_size{murmur_member_state=\"alive\"})))"
       - record: instance:murmur_rollup_worst:max
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name, murmur_rollup_measure) (label_replace(label_replace(label_replace( murmur_rollup_worst and on (job, instance) murmur_rollup_agents > 1, \"murmur_agent_name\", \"$1\", \"murmur_peer_name\", \"(.*)\"), \"murmur_agent_zone\", \"$1\", \"murmur_peer_zone\", \"(.*)\"), \"instance\", \"$1\", \"murmur_peer_id\", \"(.*)\"))"
-      - record: murmur_agent_awareness_score_ratio
-        expr: "murmur_agent_awareness_score"
   - name: murmur-alerts
     rules:
       - alert: MurmurMembersDead

@@ -64,8 +64,8 @@ def events(agents: Sequence[Agent]) -> dict[str, int]:
 
 def load(agents: Sequence[Agent], seconds: float, figures: dict[str, float]) -> None:
     began = time.monotonic()
-    if double_capacity(agents[0]):
-        wait_for("the capacity", lambda: all("swarm" in agent.get("capacity") for agent in agents))
+    double_capacity(agents[0])
+    wait_for("the capacity", lambda: all("swarm" in agent.get("capacity") for agent in agents))
     figures["large values, MB"] = fill_large(agents[0]) * LARGE_BYTES / 2**20
     count = fill(agents[0], 0)
     wait_for("copying", partial(has_settled, agents))
@@ -84,15 +84,12 @@ def load(agents: Sequence[Agent], seconds: float, figures: dict[str, float]) -> 
             figures["refusals"] = sum(writer.refused for writer in writers)
 
 
-def double_capacity(agent: Agent) -> bool:
-    """Returns False for release 0.7, whose receivers stop where its writers do."""
-    own = agent.get("capacity").get("agent")
-    if own:
-        doubled = json.dumps(own | {"entryBytes": 2 * own["entryBytes"]})
-        status, body = request(f"{agent.api}/v1/capacity", "PUT", doubled, {"Content-Type": "application/json"})
-        if status != 200:
-            raise Unmeasured(f"the capacity was refused: {body}")
-    return bool(own)
+def double_capacity(agent: Agent) -> None:
+    own = agent.get("capacity")["agent"]
+    doubled = json.dumps(own | {"entryBytes": 2 * own["entryBytes"]})
+    status, body = request(f"{agent.api}/v1/capacity", "PUT", doubled, {"Content-Type": "application/json"})
+    if status != 200:
+        raise Unmeasured(f"the capacity was refused: {body}")
 
 
 def fill_large(agent: Agent) -> int:

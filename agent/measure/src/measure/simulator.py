@@ -1,4 +1,4 @@
-"""The simulator's figures. They use options and JSON fields that release 0.2 has too."""
+"""The simulator's figures. They use only options and JSON fields that the last release has too."""
 
 import json
 import os

@@ -11,7 +11,7 @@ from .calls import Call
 from .errors import CallFailed
 
 _HEAD = struct.Struct(">IBQB")
-_READY, _PART, _CREDIT, _SYNC = 5, 6, 7, 9
+_PART, _CREDIT, _SYNC = 6, 7, 9
 _WINDOW, _PART_COST, _FRAGMENT = 16_384, 64, 8_192
 
 
@@ -48,8 +48,6 @@ class PartChannel:
             data += more
             while len(data) >= (end := 4 + int.from_bytes(data[:4])):
                 (_, kind, id, _), text, data = _HEAD.unpack_from(data), data[_HEAD.size + 2 : end], data[end:]
-                if kind == _READY and not text:
-                    raise ConnectionError("its agent needs release 0.5")
                 if kind in (_CREDIT, _SYNC) and (sender := self.senders.get(id)):
                     sender.receive(kind, text)
         raise ConnectionError

@@ -29,7 +29,6 @@ _ERRORS_BY_KIND: dict[str, type[errors.MurmurError]] = {
     "no-instance": errors.NoInstance,
     "callee-busy": errors.CalleeBusy,
     "callee-unreachable": errors.CalleeUnreachable,
-    "callee-release": errors.CalleeTooOld,
     "call-failed": errors.CallFailed,
     "call-timeout": errors.CallTimeout,
     "copies": errors.TooFewCopies,

@@ -91,7 +91,7 @@ class CalleeUnreachable(Unavailable):
 
 
 class CalleeTooOld(MurmurError):
-    """The callee's agent runs a release without calls."""
+    """Never raised. It remains for programs that catch it."""
 
 
 class CallFailed(MurmurError):

@@ -90,7 +90,7 @@ class QueryResult:
 
     @classmethod
     def _read(cls, d: Document) -> Self:
-        replies = tuple(Reply(r["id"], r.get("agent"), read_bytes(r, "answer")) for r in d["answers"])
+        replies = tuple(Reply(r["agentId"], r.get("agentName"), read_bytes(r, "answer")) for r in d["answers"])
         return cls(replies, d.get("asked"), d["matching"], d["oneIn"], Coverage._of(d))
 
 

@@ -154,7 +154,7 @@ class Instance:
     @classmethod
     def _read(cls, d: Document) -> Self:
         place = d["id"], d["address"], d["port"]
-        return cls(*place, d["healthy"], d.get("reason"), d["agent"], d["agentName"], d["zone"], d.get("tags", {}))
+        return cls(*place, d["healthy"], d.get("reason"), d["agentId"], d["agentName"], d["zone"], d.get("tags", {}))
 
 
 @dataclass(frozen=True, slots=True)

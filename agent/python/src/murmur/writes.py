@@ -87,7 +87,7 @@ class Batch:
             key,
             valueBase64=to_base64(value),
             ttl=duration(ttl),
-            lifetime="owner" if ephemeral else None,
+            lifetime="ephemeral" if ephemeral else None,
             ifMatch=if_version,
             ifAbsent=if_absent or None,
         )

@@ -65,10 +65,6 @@ params:
         "murmur_agent_name", "$1", "murmur_peer_name", "(.*)"), "murmur_agent_zone", "$1", "murmur_peer_zone", "(.*)"),
         "instance", "$1", "murmur_peer_id", "(.*)"))
 
-    # The score's name in release 0.1, where its unit was `1`.
-    - record: murmur_agent_awareness_score_ratio
-      expr: murmur.agent.awareness.score
-
   alerts:
     # Reported dead and not exporting; a partitioned agent still exports. target_info alone is not enough, because the
     # Collector keeps exporting span metrics of an agent that is gone.

@@ -238,7 +238,7 @@ class AsyncCalls:
             raise ValueError('a worker needs the name of a service, as in @m.calls.serve("summarise")')
         pairs = [f"{name}={_tag(value)}" for name, value in (tags or {}).items()]
         for name, pair in zip(tags or (), pairs, strict=True):
-            if "=" in name + pair.partition(",")[2]:  # an agent of release 0.4 would read a second tag
+            if "=" in name + pair.partition(",")[2]:
                 raise ValueError(f"a tag cannot have '=' in its name or after a comma: {pair!r}")
         target = f"calls/{escape(service)}" + query(concurrency=concurrency, tag=pairs)
         endpoint, timeout = self._connection.endpoint, self._connection.timeout

@@ -132,7 +132,7 @@ class AsyncClient:
 
     async def version(self) -> Version:
         document = await self._connection.get("version")
-        return Version(document["version"], document["agent"], document["name"], document["address"])
+        return Version(document["release"], document["agentId"], document["agentName"], document["address"])
 
     async def access(self) -> Access:
         document = await self._connection.get("access")

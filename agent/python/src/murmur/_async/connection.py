@@ -136,7 +136,7 @@ class AsyncConnection:
             await sleep(retries.left(pause))
 
     async def _recount(self, method: str, target: str, body: bytes, timeout: float) -> bytes:
-        """A refusal, as by an agent before 0.4, says nothing about the first attempt."""
+        """A refusal says nothing about the first attempt."""
         try:
             return await self.attempt(method, target, body, (), timeout)
         except (Unavailable, OutcomeUnknown):

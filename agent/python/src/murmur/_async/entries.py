@@ -66,7 +66,8 @@ class AsyncEntries:
         It returns once `copies` agents have the entry. A condition that does not hold raises `Conflict`.
         """
         content = to_bytes(value)
-        target = extend(self._target(key), ttl=duration(ttl), lifetime="owner" if ephemeral else None, copies=copies)
+        lifetime = "ephemeral" if ephemeral else None
+        target = extend(self._target(key), ttl=duration(ttl), lifetime=lifetime, copies=copies)
         headers = _condition(if_version, if_absent)
         body = await self._connection.send("PUT", target, "once", content, headers=headers)
         return self._read(read_document(body), content)

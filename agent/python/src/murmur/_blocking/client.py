@@ -133,7 +133,7 @@ class Client:
 
     def version(self) -> Version:
         document = self._connection.get("version")
-        return Version(document["version"], document["agent"], document["name"], document["address"])
+        return Version(document["release"], document["agentId"], document["agentName"], document["address"])
 
     def access(self) -> Access:
         document = self._connection.get("access")

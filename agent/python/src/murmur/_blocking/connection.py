@@ -137,7 +137,7 @@ class Connection:
             sleep(retries.left(pause))
 
     def _recount(self, method: str, target: str, body: bytes, timeout: float) -> bytes:
-        """A refusal, as by an agent before 0.4, says nothing about the first attempt."""
+        """A refusal says nothing about the first attempt."""
         try:
             return self.attempt(method, target, body, (), timeout)
         except (Unavailable, OutcomeUnknown):

@@ -2,7 +2,6 @@
 """A watch of the leader, whose right to act ends with the lease."""
 
 import contextlib
-import time
 from collections.abc import Sequence
 
 import httpx
@@ -71,5 +70,4 @@ class _LeaderFeed(Feed[Leader]):
 
 
 def _lease_left(leader: Document) -> float:
-    # An agent of release 0.3 states only the end, on its own clock.
-    return float(leader.get("leaseLeftMillis", leader["leaseEndsMillis"] - time.time() * 1000)) / 1000
+    return float(leader["leaseLeftMillis"]) / 1000

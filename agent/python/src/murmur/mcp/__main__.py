@@ -8,7 +8,7 @@ import signal
 import sys
 from pathlib import Path
 
-from .. import AsyncClient, MurmurError, NotFound, Unavailable
+from .. import AsyncClient, MurmurError, Unavailable
 
 _MISUSE, _UNREACHABLE = 2, 3
 
@@ -76,10 +76,7 @@ async def _serve(options: argparse.Namespace) -> None:
 
 
 async def _why_read_only(client: AsyncClient, options: argparse.Namespace) -> str | None:
-    try:
-        access = await client.access()
-    except NotFound:
-        raise ValueError(f"{client.api} is not an agent of release 0.3 or later") from None
+    access = await client.access()
     if options.read_only:
         return "it was started with --read-only"
     if access.role == "read":

@@ -12,8 +12,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 public record AgentVersion(String id, String name, String version) {
     static AgentVersion of(JsonNode document) {
         return new AgentVersion(
-                document.path("agent").asText(),
-                document.path("name").asText(),
-                document.path("version").asText());
+                document.path("agentId").asText(),
+                document.path("agentName").asText(),
+                document.path("release").asText());
     }
 }

@@ -139,17 +139,6 @@ final class CallChannel implements AutoCloseable {
         return line.toString().strip().toLowerCase(Locale.ROOT);
     }
 
-    /** Throws if the agent would close the channel, with all its calls, at a frame that it does not know. */
-    void requireStreams() {
-        if (ready.texts.isEmpty()) {
-            throw new MurmurException(
-                    "agent-release",
-                    0,
-                    "for calls that wait or stream, upgrade this program's agent to release 0.5 or later",
-                    null);
-        }
-    }
-
     /** Waits for the next frame. */
     Frame read() throws IOException {
         int left = in.readInt() - HEADER_BYTES;

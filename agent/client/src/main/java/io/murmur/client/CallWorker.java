@@ -33,7 +33,6 @@ public final class CallWorker implements AutoCloseable {
 
     private final AgentRequests agent;
     private final String path;
-    private final boolean streams;
     private final Function<Parts, Handler> handler;
 
     /** Handlers can outlast the connection that delivered their calls, and the agent then no longer counts them. */
@@ -92,27 +91,13 @@ public final class CallWorker implements AutoCloseable {
         }
     }
 
-    CallWorker(AgentRequests agent, String path, int concurrency, boolean streams, Function<Parts, Handler> handler) {
-        this.streams = streams;
+    CallWorker(AgentRequests agent, String path, int concurrency, Function<Parts, Handler> handler) {
         this.agent = agent;
         this.path = path;
         this.handler = handler;
         this.places = new Semaphore(concurrency);
-        this.attached = agent.retrying(AgentRequests.TIMEOUT, () -> attach(agent, path, streams));
+        this.attached = agent.retrying(AgentRequests.TIMEOUT, () -> CallChannel.open(agent, path));
         Thread.ofPlatform().daemon().name("murmur-worker").start(this::run);
-    }
-
-    private static CallChannel attach(AgentRequests agent, String path, boolean streams) {
-        CallChannel channel = CallChannel.open(agent, path);
-        try {
-            if (streams) {
-                channel.requireStreams();
-            }
-            return channel;
-        } catch (MurmurException e) {
-            channel.close();
-            throw e;
-        }
     }
 
     private void run() {
@@ -150,12 +135,8 @@ public final class CallWorker implements AutoCloseable {
         }
     }
 
-    /** An agent of release 0.4 does not send its clock. */
     private static long sentNanos(AgentClock clock, Frame frame, int text) {
-        long nowNanos = System.nanoTime();
-        return text < frame.texts().size()
-                ? clock.sentNanos(Long.parseLong(frame.texts().get(text)), nowNanos)
-                : nowNanos;
+        return clock.sentNanos(Long.parseLong(frame.texts().get(text)), System.nanoTime());
     }
 
     /** Returns false once the worker is closed. */
@@ -163,7 +144,7 @@ public final class CallWorker implements AutoCloseable {
         try {
             while (!closing.await(RECONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
                 try {
-                    attached = attach(agent, path, streams);
+                    attached = CallChannel.open(agent, path);
                     if (closing.getCount() == 0) { // meanwhile
                         drain();
                     }

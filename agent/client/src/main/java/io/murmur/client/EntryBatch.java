@@ -67,7 +67,7 @@ public final class EntryBatch {
             options.put("ttl", lifetime.ttl());
         }
         if (lifetime.boundToAgent()) {
-            options.put("lifetime", "owner");
+            options.put("lifetime", "ephemeral");
         }
         change(key).put("valueBase64", value).setAll(options);
         return this;

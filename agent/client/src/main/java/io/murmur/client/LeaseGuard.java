@@ -29,14 +29,9 @@ final class LeaseGuard {
         this.endNanos = new AtomicLong(end(first, System.nanoTime()));
     }
 
-    /** Older agents give the end only by their own clock. */
     private static long end(JsonNode leader, long sentNanos) {
-        long byClock = leader.path("leaseEndsMillis").asLong() - System.currentTimeMillis();
-        return leader.has("leaseLeftMillis")
-                ? sentNanos
-                        + TimeUnit.MILLISECONDS.toNanos(
-                                leader.path("leaseLeftMillis").asLong())
-                : System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(byClock);
+        return sentNanos
+                + TimeUnit.MILLISECONDS.toNanos(leader.path("leaseLeftMillis").asLong());
     }
 
     /** Schedules the next check, which a hanging request does not delay. */

@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A search for the members of the whole swarm. Immutable. In a tree, each page asks every group, so do not poll it. It
- * requires an agent of release 0.3 or later.
+ * A search for the members of the whole swarm. Immutable. In a tree, each page asks every group, so do not poll it.
  */
 public final class MemberSearch {
     private static final int PAGE_SIZE = 1_000;

@@ -229,14 +229,7 @@ public final class MurmurClient {
      * it is cheap to poll; {@link #findMembers} searches the whole swarm.
      */
     public List<SwarmMember> members() {
-        try {
-            return SwarmMember.listOf(requests.get("/v1/members?group=true"));
-        } catch (MurmurException e) {
-            if (!e.kind().equals("bad-request")) {
-                throw e;
-            }
-            return SwarmMember.listOf(requests.get("/v1/members")); // release 0.2 knows only its group
-        }
+        return SwarmMember.listOf(requests.get("/v1/members?group=true"));
     }
 
     /** Returns a search for the members of the whole swarm. */
@@ -263,8 +256,7 @@ public final class MurmurClient {
     }
 
     /**
-     * Returns the number of large values that the agent should store and lacks, including those that it is fetching. An
-     * agent of 0.7 or earlier reports 0.
+     * Returns the number of large values that the agent should store and lacks, including those that it is fetching.
      */
     public int missingValues() {
         return requests.report("/v1/health/ready").path("missingValues").asInt();

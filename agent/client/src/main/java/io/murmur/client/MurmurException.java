@@ -15,7 +15,6 @@ public class MurmurException extends RuntimeException {
 
     /** The server errors with which an agent refuses a request before it changes anything. */
     private static final Set<String> REFUSALS = Set.of(
-            "callee-release",
             "callee-unreachable",
             "clock",
             "elsewhere",
@@ -56,8 +55,7 @@ public class MurmurException extends RuntimeException {
     /**
      * Returns the kind of problem, such as {@code full}, as listed in the HTTP API reference. The client adds
      * {@code unreachable} if the agent did not respond, {@code interrupted} if the calling thread was interrupted,
-     * {@code answer} if the response did not come from an agent, {@code agent-release} if the agent is too old,
-     * and {@code lock-lost}. Later releases may add kinds.
+     * {@code answer} if the response did not come from an agent, and {@code lock-lost}. Later releases may add kinds.
      */
     public final String kind() {
         return kind;

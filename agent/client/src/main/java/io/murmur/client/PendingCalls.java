@@ -68,9 +68,6 @@ final class PendingCalls {
         if (closed) {
             return null;
         }
-        if (parts != null || query.contains(SwarmCalls.WAIT)) {
-            channel.requireStreams();
-        }
         long id = ++lastId;
         Call result = new Call(id, parts);
         pending.put(id, result);

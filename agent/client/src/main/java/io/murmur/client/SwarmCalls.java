@@ -27,8 +27,6 @@ public final class SwarmCalls {
 
     private static final int QUERY_LENGTH_MAX = 8_192;
 
-    static final String WAIT = "&wait=true";
-
     private final AgentRequests agent;
     private final String selection;
     private final @Nullable Duration timeout;
@@ -220,12 +218,12 @@ public final class SwarmCalls {
      * @param concurrency how many calls it takes at once, up to 1,024; further ones go to other instances
      */
     public CallWorker serve(String service, Map<String, String> tags, int concurrency, Handler handler) {
-        return new CallWorker(agent.untraced(), path(service, tags, concurrency), concurrency, false, parts -> handler);
+        return new CallWorker(agent.untraced(), path(service, tags, concurrency), concurrency, parts -> handler);
     }
 
     /** Serves calls as {@link #serve} does, with responses in parts. A caller that does not stream gets them joined. */
     public CallWorker serveStream(String service, Map<String, String> tags, int concurrency, StreamHandler handler) {
-        return new CallWorker(agent.untraced(), path(service, tags, concurrency), concurrency, true, parts -> call -> {
+        return new CallWorker(agent.untraced(), path(service, tags, concurrency), concurrency, parts -> call -> {
             handler.handle(call, parts);
             return Value.of("");
         });

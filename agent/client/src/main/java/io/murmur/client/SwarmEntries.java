@@ -98,11 +98,6 @@ public final class SwarmEntries {
         return with(new Lifetime(lifetime.ttl(), true));
     }
 
-    /** A synonym of {@link #ephemeral}. */
-    public SwarmEntries endingWithAgent() {
-        return ephemeral();
-    }
-
     private SwarmEntries with(Lifetime next) {
         return new SwarmEntries(requests, scope, writers, next, copiesParameters, timeout);
     }
@@ -112,7 +107,7 @@ public final class SwarmEntries {
         static final Lifetime UNLIMITED = new Lifetime("", false);
 
         private String parameters() {
-            return (ttl.isEmpty() ? "" : "&ttl=" + ttl) + (boundToAgent ? "&lifetime=owner" : "");
+            return (ttl.isEmpty() ? "" : "&ttl=" + ttl) + (boundToAgent ? "&lifetime=ephemeral" : "");
         }
     }
 

@@ -36,26 +36,6 @@ public record SwarmMember(
         tags = Map.copyOf(tags);
     }
 
-    /** Creates a lasting member. */
-    public SwarmMember(
-            String id,
-            String name,
-            String zone,
-            String address,
-            String status,
-            long incarnation,
-            boolean isSelf,
-            Map<String, String> tags,
-            String group) {
-        this(id, name, zone, address, status, incarnation, isSelf, tags, group, false);
-    }
-
-    /** Creates a member without tags or a group. */
-    public SwarmMember(
-            String id, String name, String zone, String address, String status, long incarnation, boolean isSelf) {
-        this(id, name, zone, address, status, incarnation, isSelf, Map.of(), "");
-    }
-
     static List<SwarmMember> listOf(JsonNode page) {
         List<SwarmMember> members = new ArrayList<>();
         page.path("members").forEach(member -> members.add(of(member)));

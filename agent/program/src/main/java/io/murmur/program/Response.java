@@ -18,7 +18,7 @@ public record Response(long call, Peer from, Outcome outcome, String body) {
         BUSY,
         /** Not started: the peer's program serves no calls. */
         NOT_SERVED,
-        /** Not started: the peer's release has no calls. */
+        /** Never occurs. */
         UNSUPPORTED,
         /** Not started: the peer did not respond. */
         UNREACHABLE,

@@ -102,7 +102,7 @@ final class SimulatedVoter implements AgreementHost {
         }
     }
 
-    /** Reverses the bits, so that at a share of 0.5 a seed crashes the same voters as in earlier releases. */
+    /** Reverses the bits, which keeps the voters that known seeds crash. */
     private boolean crashes(int bits) {
         return Integer.toUnsignedLong(Integer.reverse(bits)) < plan.crashes() * (1L << Integer.SIZE);
     }

@@ -29,7 +29,9 @@ public record QueryResult(List<Response> responses, int matching, int oneIn, Cov
                 Json.list(
                         document.path("answers"),
                         one -> new Response(
-                                one.path("id").asText(), one.path("agent").asText(), Json.value(one, "answer"))),
+                                one.path("agentId").asText(),
+                                one.path("agentName").asText(),
+                                Json.value(one, "answer"))),
                 document.path("matching").asInt(),
                 document.path("oneIn").asInt(1),
                 Json.coverage(document));

@@ -34,7 +34,7 @@ public record Instance(
                 document.path("port").asInt(),
                 document.path("healthy").asBoolean(),
                 document.path("reason").asText(),
-                document.path("agent").asText(),
+                document.path("agentId").asText(),
                 document.path("agentName").asText(),
                 document.path("zone").asText(),
                 Json.map(document.path("tags")));

@@ -16,7 +16,7 @@ import io.murmur.protocol.wire.ReserveMessage;
  */
 final class ContentDispatcher {
     private enum Kind {
-        /** A Fetch opens a session. A Chunk is a one-way message or, if empty, says that the sender has no calls. */
+        /** A Fetch opens a session. A Chunk is a one-way message. */
         CALL,
         /** A Fetch requests the agent's history, and a Chunk carries it. */
         HISTORY,

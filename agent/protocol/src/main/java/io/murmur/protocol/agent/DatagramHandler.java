@@ -20,7 +20,6 @@ import io.murmur.protocol.wire.HandoverMessage;
 import io.murmur.protocol.wire.Malformed;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
-import io.murmur.protocol.wire.SweepRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
@@ -125,14 +124,7 @@ final class DatagramHandler {
             case Message.Push _, Message.Update _, Message.Known _ -> {} // already applied
             case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
-            case Message.Nodes nodes -> {
-                SweepRequest sweep = SweepRequest.of(nodes);
-                if (sweep != null) {
-                    agent.gossip().repair().onSweepRequest(sweep, reply);
-                } else {
-                    agent.gossip().repair().onNodes(nodes, reply, datagram);
-                }
-            }
+            case Message.Nodes nodes -> agent.gossip().repair().onNodes(nodes, reply, datagram);
             case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply);
             case Message.Fetch fetch -> ContentDispatcher.onFetch(agent, fetch, datagram, reply);
             case Message.Chunk chunk -> ContentDispatcher.onChunk(agent, chunk, datagram, reply);

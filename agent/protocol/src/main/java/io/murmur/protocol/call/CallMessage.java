@@ -28,7 +28,7 @@ sealed interface CallMessage {
      * Identifies one call at one callee. A slot has one call at a time, and a higher sequence number ends the earlier
      * one. So the callee detects duplicates by remembering one number for each slot.
      *
-     * @param session chosen by the callee, which never uses it again; even, or a caller of 0.5 requests no stream
+     * @param session chosen by the callee, which never uses it again
      * @param segment that of a streamed response, from 1; 0 if the caller takes one response
      */
     record CallId(long session, int slot, long sequence, int segment) {

@@ -12,8 +12,6 @@ public enum CallOutcome {
     NOT_SERVED,
     /** The callee or its worker died, or stopped responding. The call may have run. */
     UNKNOWN,
-    /** Not started: the callee's release has no calls. */
-    UNSUPPORTED,
     /** Not started: the callee did not respond. */
     UNREACHABLE,
     /** Not started: the caller has too many open calls, or too many bytes in them. */
@@ -26,7 +24,7 @@ public enum CallOutcome {
     /** Returns whether the call certainly did not run anywhere. */
     public boolean isNotStarted() {
         return switch (this) {
-            case BUSY, NOT_SERVED, UNSUPPORTED, UNREACHABLE, OVERLOADED -> true;
+            case BUSY, NOT_SERVED, UNREACHABLE, OVERLOADED -> true;
             case OK, FAILED, UNKNOWN, TIMED_OUT, CANCELLED -> false;
         };
     }

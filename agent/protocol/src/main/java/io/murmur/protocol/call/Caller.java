@@ -5,7 +5,6 @@ import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.CallMessage.About;
 import io.murmur.protocol.call.CallMessage.Opened;
 import io.murmur.protocol.call.CallMessage.Reset;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -124,7 +123,9 @@ final class Caller {
             link.session = session;
             onHeard(link);
             if (session == 0) {
-                refuseWaiting(link, CallOutcome.BUSY);
+                while (!link.waiting.isEmpty()) {
+                    link.waiting.getFirst().end(CallOutcome.BUSY, Bytes.NONE, false);
+                }
             }
         } else if (message instanceof Reset(long session)) {
             link.session = link.session == session ? 0 : link.session;
@@ -144,22 +145,6 @@ final class Caller {
         link.onHeard();
         while (link.isFresh() && !link.waiting.isEmpty()) {
             link.waiting.getFirst().send();
-        }
-    }
-
-    /** Handles the response of a release without calls to an Open. */
-    void onUnsupported(long from, Hash name) {
-        Link link = links.get(from);
-        if (link != null && name.equals(CallMessage.name(link.token, from))) {
-            link.session = 0;
-            link.onHeard();
-            refuseWaiting(link, CallOutcome.UNSUPPORTED);
-        }
-    }
-
-    private static void refuseWaiting(Link link, CallOutcome outcome) {
-        while (!link.waiting.isEmpty()) {
-            link.waiting.getFirst().end(outcome, Bytes.NONE, false);
         }
     }
 

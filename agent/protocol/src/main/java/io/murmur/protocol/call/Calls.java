@@ -96,7 +96,7 @@ public final class Calls {
     }
 
     /**
-     * Sends a message in one datagram, which may be lost. It is a Chunk, which a release without calls ignores.
+     * Sends a message in one datagram, which may be lost. It travels as a Chunk.
      *
      * @return false if the send budget is exhausted
      */
@@ -138,9 +138,7 @@ public final class Calls {
 
     public void receive(long from, Address address, Message.Chunk chunk) {
         Bytes part = chunk.part();
-        if (part.length() == 0) {
-            caller.onUnsupported(from, chunk.content());
-        } else if (chunk.content().equals(CallMessage.name(0, context.local.id()))) {
+        if (part.length() > 0 && chunk.content().equals(CallMessage.name(0, context.local.id()))) {
             context.local.observe(new CallEvent.Message(from, address, part.part(1, part.length() - 1)));
         }
     }

@@ -60,8 +60,7 @@ final class Responder {
             session = null;
         }
         if (session == null && (sessions.size() < SESSIONS_MAX || evict())) {
-            session =
-                    new Session(from, token, context.secret() << 1, local.self().address());
+            session = new Session(from, token, context.secret(), local.self().address());
         }
         if (session != null) {
             session.heardNanos = local.nowNanos();

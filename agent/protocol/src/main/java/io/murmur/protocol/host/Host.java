@@ -4,7 +4,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +53,6 @@ public interface Host {
     /** Returns whether the sender in the header of every datagram is authentic. */
     default boolean provesSenders() {
         return false;
-    }
-
-    /** Returns whether the agent at an address is known to have a capability. */
-    default boolean supports(Address peer, Capability capability) {
-        return true;
     }
 
     /** Returns whether a datagram to an address would have to wait for a new pair key. */

@@ -105,7 +105,7 @@ final class OwnAddress {
         return holds;
     }
 
-    /** Without pair keys, an agent learns a seed's capabilities only from the response to its join. */
+    /** Without pair keys, a silent seed does not delay the join. */
     private boolean isDeciding() {
         return !configured
                 && (client != null

@@ -27,7 +27,6 @@ public final class DatagramWriter {
     private boolean acceptsEntries;
     private boolean carriesEntries;
     private boolean namesEntries;
-    private boolean writesRuns;
 
     // the last run, which is still open if it ends at the position
     private byte[] firstSeal = EMPTY;
@@ -48,13 +47,6 @@ public final class DatagramWriter {
         start = offset;
         position = offset;
         limit = offset + capacity;
-        writesRuns = false;
-    }
-
-    /** Sets whether the recipient reads a {@link SealedRun}. */
-    public DatagramWriter withRuns(boolean understood) {
-        writesRuns = understood;
-        return this;
     }
 
     /** Starts a datagram by writing its header. The root can be set later with {@link #state}. */
@@ -199,7 +191,7 @@ public final class DatagramWriter {
      * could not fit both.
      */
     public boolean push(int hops, Entry entry, @Nullable CreationContext context) {
-        boolean inRun = writesRuns && acceptsEntries && context == null && !Reserve.isUrgent(entry);
+        boolean inRun = acceptsEntries && context == null && !Reserve.isUrgent(entry);
         byte[] seal = inRun ? entry.seal() : EMPTY;
         if (SealedRun.isShared(seal)) {
             return pushInRun(Math.min(hops, 255), entry, seal);

@@ -12,11 +12,9 @@ import io.murmur.protocol.call.CallSwarm.Run;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Status;
-import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Mutations;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -260,18 +258,6 @@ class CallsTest {
         assertEquals(CallOutcome.UNREACHABLE, calls.await(1).outcome());
         calls.behaviour = _ -> CallOutcome.OK;
         assertEquals(body, calls.await(calls.start(0, body, SECOND, false, 2)).body());
-    }
-
-    @Test
-    void aReleaseWithoutCallsIsRecognisedByItsEmptyChunk() {
-        swarm.crash(1);
-        long number = calls.start(0, body(10), SECOND, false, 1);
-        Message.Fetch open =
-                (Message.Fetch) calls.traffic().getLast().datagram().messages().getFirst();
-        Message empty = new Message.Chunk(open.content(), 0, 0, Bytes.NONE);
-        swarm.deliver(
-                Swarm.address(1), 0, Datagram.from(Swarm.member(1).id(), empty).encoded(), 0);
-        assertEquals(CallOutcome.UNSUPPORTED, calls.await(number).outcome());
     }
 
     @Test

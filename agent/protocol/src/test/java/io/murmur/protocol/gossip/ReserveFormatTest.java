@@ -17,7 +17,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Children;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
 import java.util.Arrays;
@@ -57,17 +56,6 @@ class ReserveFormatTest {
                 "7cce42f6488a359b00000000000000050000000000000007",
                 HexFormat.of().formatHex(list.part().toArray()));
         assertEquals(List.of(), respond(new Message.Fetch(Hash.of(0, 0, 0, 2), 15488746)));
-    }
-
-    @Test
-    void aSweepOfRelease07GetsAResponseForEverySubtreeEvenFromAFullAgent() {
-        long[] hashes = new long[Children.COUNT];
-        Arrays.fill(hashes, 1);
-        Message.Nodes request = new Message.Nodes(0, 0, Children.of(hashes));
-
-        assertEquals(16, respond(request).size());
-        swarm.agent(0).sync().onRefused(Hash.ZERO, 5);
-        assertEquals(16, respond(request).size());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.murmur.protocol.membership;
 
-import static io.murmur.protocol.testing.Swarm.MILLI;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -107,18 +106,6 @@ class EphemeralMembersTest {
         swarm.network().heal();
         assertTrue(swarm.until(() -> swarm.allSeeAlive(0, 1, 2, job), 30 * SECOND));
         assertEquals(1, swarm.agent(0).roster().ephemeral());
-    }
-
-    @Test
-    void anAgentThatKeepsRepeatingItsDeathIsToldThatItHasLeft() {
-        int job = job();
-        Member dead = self(job).with(Status.DEAD);
-        swarm.crash(job);
-        swarm.run(20 * SECOND);
-        Message claim = new Message.Update(dead, swarm.nowNanos() / MILLI - 15_000);
-        swarm.deliver(
-                Swarm.address(1), 0, Datagram.from(Swarm.member(1).id(), claim).encoded(), 0);
-        assertTrue(swarm.until(() -> Swarm.status(swarm.agent(1), job) == Status.LEFT, SECOND));
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Commands against canned responses of agents that a test cannot start: one of a large swarm, and one of 0.2. */
+/** Commands against canned responses of an agent that a test cannot start, because its swarm is large. */
 @Timeout(60)
 class MemberCommandsIT {
     private static final String WHOLE = "'coverage':{'scope':'swarm','agents':3,'groups':2,'partial':false}";
@@ -25,8 +25,8 @@ class MemberCommandsIT {
 
     /** By method and target. Single quotes stand for double ones. */
     private final Map<String, String> responses = new HashMap<>(Map.of(
-            "GET /v1/health", "{'lifecycle':'ready'}",
-            "GET /v1/version", "{'name':'ada','address':'127.0.0.1:1'}"));
+            "GET /v1/health", "{'lifecycle':'ready','troubles':[]}",
+            "GET /v1/version", "{'agentName':'ada','address':'127.0.0.1:1'}"));
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
@@ -93,7 +93,9 @@ class MemberCommandsIT {
 
     @Test
     void doctorReportsALostGroupAndACutOnce() {
-        responses.put("GET /v1/health", "{'lifecycle':'ready','troubles':[{'trouble':'lost'},{'trouble':'tree'}]}");
+        responses.put(
+                "GET /v1/health",
+                "{'lifecycle':'ready','troubles':[{'trouble':'lost'},{'trouble':'tree'}]}");
         responses.put(
                 "GET /v1/swarm",
                 "{'deadMembers':[],'cutOff':true,'lostGroups':[{'group':'g'}],'waitsFor':[],%s}".formatted(PARTIAL));
@@ -104,35 +106,13 @@ class MemberCommandsIT {
                         "partial",
                         "ada is in a swarm of at least 2",
                         "tombstones",
+                        "horizon",
+                        "senders are not proven",
                         "protection"),
                 run("doctor")
                         .expect(1)
                         .lines()
                         .map(line -> line.replaceFirst(":.*", ""))
                         .toList());
-    }
-
-    private void serveOldRoster() {
-        responses.put(
-                "GET /v1/members",
-                "{'members':[%s,%s,%s],'live':2}"
-                        .formatted(member("ada", "alive"), member("ben", "alive"), member("cleo", "dead")));
-    }
-
-    @Test
-    void doctorExaminesAnOldAgent() {
-        serveOldRoster();
-        assertEquals(
-                "ada is in a swarm of 2; 1 dead, see `murmur members`",
-                run("doctor").expect(0).lines().findFirst().orElseThrow());
-    }
-
-    @Test
-    void forgetWorksAtAnOldAgent() {
-        serveOldRoster();
-        responses.put("DELETE /v1/members/cleo-id", member("cleo", "left"));
-        assertEquals(
-                "cleo cleo-id at 127.0.0.1:1 is forgotten\n",
-                run("forget", "cleo").expect(0));
     }
 }

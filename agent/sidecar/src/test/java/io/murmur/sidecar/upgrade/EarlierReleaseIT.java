@@ -102,7 +102,7 @@ class EarlierReleaseIT {
         }
     }
 
-    /** Not even the tombstones fit, so the old agent must sweep its only peer, which must adopt its watermark. */
+    /** Not even the tombstones fit, so the old agent depends on its only peer to collect them. */
     @Test
     void aFullOldAgentCatchesUpAfterDeletions(@TempDir Path folder) throws Exception {
         try (MixedAgents agents = new MixedAgents(folder)) {

@@ -10,7 +10,6 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -136,8 +135,7 @@ final class MulticastQueue {
             local.observe(new SpreadEvent.Abandoned(target.to().id(), 1, load.entry()));
             return null;
         }
-        boolean inRuns = local.host().supports(target.to().address(), Capability.RUNS);
-        OutgoingBatch batch = new OutgoingBatch(target, ++sequence, inRuns);
+        OutgoingBatch batch = new OutgoingBatch(target, ++sequence);
         batch.add(load);
         open.put(target, batch);
         if (rate.isStreaming()) {

@@ -20,7 +20,6 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     final Target target;
     private final List<Load> loads = new ArrayList<>(1);
     private final long sequence;
-    private final boolean inRuns;
     private boolean urgent;
     private int bytes;
     /** The job's number, the same for every attempt. */
@@ -86,16 +85,14 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         }
     }
 
-    /** @param inRuns whether the target reads runs. Another node may not, and is then offered what does not fit */
-    OutgoingBatch(Target target, long sequence, boolean inRuns) {
-        this.inRuns = inRuns;
+    OutgoingBatch(Target target, long sequence) {
         this.target = target;
         this.sequence = sequence;
     }
 
     /** Returns a batch that precedes all others. */
     static OutgoingBatch urgent(Target target, long sequence) {
-        OutgoingBatch batch = new OutgoingBatch(target, sequence, false);
+        OutgoingBatch batch = new OutgoingBatch(target, sequence);
         batch.urgent = true;
         return batch;
     }
@@ -168,7 +165,7 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     }
 
     private int bytesAfter(@Nullable Load last, Load load) {
-        if (inRuns && last != null && last.hops() == load.hops() && last.context() == null && load.context() == null) {
+        if (last != null && last.hops() == load.hops() && last.context() == null && load.context() == null) {
             return Math.min(SealedRun.bytesAfter(last.entry(), load.entry()), CAPACITY_BYTES);
         }
         return Math.min(DatagramWriter.pushBytes(load.entry(), load.context()), CAPACITY_BYTES);
@@ -182,9 +179,9 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         return missing ? record : null;
     }
 
-    /** Returns whether another entry of the average size would not fit. */
+    /** Returns whether another entry like the last would not fit. */
     boolean isFull() {
-        return bytes + (inRuns ? loads.getLast().entry().unsealedLength() : bytes / loads.size()) > CAPACITY_BYTES;
+        return bytes + loads.getLast().entry().unsealedLength() > CAPACITY_BYTES;
     }
 
     /** Returns whether an entry fits into a datagram with a job. Larger entries are offered instead. */

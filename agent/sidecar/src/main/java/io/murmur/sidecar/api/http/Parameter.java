@@ -51,7 +51,7 @@ public record Parameter(
             null);
     public static final Parameter LIFETIME = query(
             "lifetime",
-            "An `ephemeral` entry exists only while the agent that wrote it is a live member. `owner` is a synonym.",
+            "An `ephemeral` entry exists only while the agent that wrote it is a live member. `owner` is its old name.",
             new Choice("ephemeral", "owner", "unlimited"),
             "unlimited");
     public static final Parameter COPIES = query(

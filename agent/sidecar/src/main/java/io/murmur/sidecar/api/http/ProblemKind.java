@@ -169,7 +169,6 @@ public enum ProblemKind {
     CALL_FAILED(424, "The call failed", "The call ran, and its worker reported an error. The detail is its message."),
     CALLEE_BUSY(429, "The callee is busy", "No instance takes another call at the moment. The call did not start."),
     CALLS(429, "Too many open calls", "This agent has its maximum of open calls, or no memory for another body."),
-    CALLEE_RELEASE(501, "The callee cannot take calls", "It runs release 0.3 or earlier. The call did not start."),
     NO_INSTANCE(503, "No instance takes the call", "No worker serves it, or none meets its conditions."),
     CALLEE_UNREACHABLE(503, "The callee is unreachable", "It did not respond, and the call did not start."),
     SIGNERS(503, "Too few signers", "Not enough agents signed the same entry in time. The detail names the others."),

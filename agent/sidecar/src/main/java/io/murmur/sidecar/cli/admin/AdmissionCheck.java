@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AdmissionCheck(boolean pairKeys, @Nullable AdmissionDocument admission) {
     static AdmissionCheck of(Client client, HealthDocument health) {
-        boolean pairKeys = Boolean.TRUE.equals(health.provenSenders());
+        boolean pairKeys = health.provenSenders();
         try {
             return new AdmissionCheck(pairKeys, Json.read(client.get("/v1/admission"), AdmissionDocument.class));
         } catch (Failure failure) {

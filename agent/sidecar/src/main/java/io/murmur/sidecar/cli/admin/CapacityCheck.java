@@ -15,7 +15,7 @@ import java.util.Optional;
 public record CapacityCheck(CapacityDocument capacity) {
     static final String PATH = "/v1/capacity";
 
-    /** Asks an agent. Empty if it does not respond, or is of release 0.7 or earlier. */
+    /** Asks an agent. Empty if it does not respond. */
     public static Optional<CapacityCheck> of(Client client) {
         try {
             return Optional.of(new CapacityCheck(Json.read(client.get(PATH), CapacityDocument.class)));

@@ -156,11 +156,9 @@ public final class DoctorCommand extends ApiCommand {
     private static SwarmCheck report(SwarmCheck swarm, Client client, List<String> findings) {
         HealthDocument health = swarm.health();
         String problem = lifecycleFinding(health, swarm.agent());
-        if (health.troubles() != null) {
-            health.troubles().stream()
-                    .filter(trouble -> !swarm.covers(trouble.trouble(), problem.isEmpty()))
-                    .forEach(trouble -> findings.add(describe(trouble, client)));
-        }
+        health.troubles().stream()
+                .filter(trouble -> !swarm.covers(trouble.trouble(), problem.isEmpty()))
+                .forEach(trouble -> findings.add(describe(trouble, client)));
         if (!problem.isEmpty() && !(swarm.isShutOut() && problem.startsWith("joining"))) {
             findings.add(problem);
         }
@@ -182,7 +180,7 @@ public final class DoctorCommand extends ApiCommand {
         return switch (health.lifecycle()) {
             case "ready" -> "";
             case "new", "joining" ->
-                "joining: " + agent.name()
+                "joining: " + agent.agentName()
                         + (health.progress() != null
                                         && (health.progress().startsWith(HealthDocument.SYNCHRONISING)
                                                 || health.progress().equals(HealthDocument.WAITING))
@@ -190,8 +188,8 @@ public final class DoctorCommand extends ApiCommand {
                                 : " has not found its swarm yet. Other agents must be able to reach it over UDP at "
                                         + agent.address() + " (agent.advertise)");
             case "silent" ->
-                "silent: another agent has the identity of " + agent.name() + ", so it has stopped sending";
-            default -> health.lifecycle() + ": " + agent.name() + " is no longer a member; restart it";
+                "silent: another agent has the identity of " + agent.agentName() + ", so it has stopped sending";
+            default -> health.lifecycle() + ": " + agent.agentName() + " is no longer a member; restart it";
         };
     }
 }

@@ -22,16 +22,13 @@ public final class HealthCommand extends ApiCommand {
     private static void print(HealthDocument health, PrintWriter out) {
         String state = health.lifecycle().equals("ready") && !health.ready() ? "not ready" : health.lifecycle();
         out.println(state + ", " + health.members() + " members, " + health.entries() + " entries");
-        Integer missing = health.missingValues();
-        if (missing != null && missing > 0) {
-            out.println("large values missing: " + missing);
+        if (health.missingValues() > 0) {
+            out.println("large values missing: " + health.missingValues());
         }
         if (health.progress() != null) {
             out.println(health.progress());
         }
-        if (health.troubles() != null) {
-            health.troubles().forEach(trouble -> out.println(trouble.trouble() + ": " + trouble.reason()));
-        }
+        health.troubles().forEach(trouble -> out.println(trouble.trouble() + ": " + trouble.reason()));
         out.println("root " + health.root());
         out.println("swarm root " + health.swarmRoot());
     }

@@ -84,7 +84,7 @@ abstract class RotatingCommand extends ApiCommand {
     }
 
     String self() {
-        return Json.read(client().get("/v1/version"), VersionDocument.class).agent();
+        return Json.read(client().get("/v1/version"), VersionDocument.class).agentId();
     }
 
     /** Attempts the next step. Returns what it waits for, or the empty string. */

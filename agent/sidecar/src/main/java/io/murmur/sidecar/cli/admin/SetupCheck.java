@@ -46,7 +46,7 @@ record SetupCheck(List<String> findings, List<String> notes) {
     }
 
     static boolean hasTrouble(HealthDocument health, Set<String> kinds) {
-        return health.troubles() != null && health.troubles().stream().anyMatch(each -> kinds.contains(each.trouble()));
+        return health.troubles().stream().anyMatch(each -> kinds.contains(each.trouble()));
     }
 
     private void countIssuers(Client client, boolean partial) {

@@ -32,19 +32,8 @@ record SwarmCheck(
     private static final int NAMED_MAX = 3;
 
     static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
-        try {
-            return new SwarmCheck(
-                    agent,
-                    health,
-                    Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class),
-                    paths(client));
-        } catch (Failure failure) {
-            if (!failure.is("not-found")) {
-                throw failure;
-            }
-            return new SwarmCheck(
-                    agent, health, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)), null);
-        }
+        SwarmDocument swarm = Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class);
+        return new SwarmCheck(agent, health, swarm, paths(client));
     }
 
     private static @Nullable PathsDocument paths(Client client) {
@@ -86,7 +75,7 @@ record SwarmCheck(
         String path =
                 "/v1/members?status=live&limit=" + (TroubleTag.NAMED_MAX + 1) + "&where=" + tag.key + "%3D" + tag.value;
         return Json.read(client.getFresh(path, Duration.ZERO), MembersDocument.class).members().stream()
-                .filter(member -> !member.id().equals(agent.agent()))
+                .filter(member -> !member.id().equals(agent.agentId()))
                 .limit(TroubleTag.NAMED_MAX);
     }
 
@@ -115,21 +104,6 @@ record SwarmCheck(
         };
     }
 
-    /** An agent of release 0.2 knows only its roster. */
-    private static SwarmDocument ofRoster(MembersDocument roster) {
-        List<MemberDocument> dead =
-                roster.members().stream().filter(MemberDocument::isDead).toList();
-        return new SwarmDocument(
-                dead.size(),
-                dead,
-                false,
-                List.of(),
-                List.of(),
-                CoverageDocument.ofRoster(roster.live(), false),
-                null,
-                null);
-    }
-
     /**
      * Returns one line for each problem.
      *
@@ -148,7 +122,7 @@ record SwarmCheck(
                     + " is blocked");
         }
         if (ready && swarm.cutOff()) {
-            findings.add("cut off: " + agent.name()
+            findings.add("cut off: " + agent.agentName()
                     + " hears no leader of the top group: an election is running, or the network is partitioned;"
                     + " see `murmur tree`");
         }
@@ -177,7 +151,7 @@ record SwarmCheck(
 
     /** Returns whether the tree is changing around an agent that has no lasting trouble. */
     boolean isSettling() {
-        return (health.troubles() == null || health.troubles().isEmpty())
+        return health.troubles().isEmpty()
                 && (swarm.cutOff() || "changing".equals(swarm.coverage().reason()));
     }
 
@@ -198,7 +172,7 @@ record SwarmCheck(
     String summary() {
         CoverageDocument coverage = swarm.coverage();
         boolean alone = coverage.agents() <= 1 && !coverage.partial();
-        return agent.name() + " is in a swarm of " + (coverage.partial() ? "at least " : "") + coverage.agents()
+        return agent.agentName() + " is in a swarm of " + (coverage.partial() ? "at least " : "") + coverage.agents()
                 + (coverage.groups() > 1 ? " in " + coverage.groups() + " groups" : "")
                 + (alone ? "; others join it at " + agent.address() : "")
                 + (swarm.dead() == 0 ? "" : "; " + swarm.dead() + " dead, see `murmur members`");
@@ -218,12 +192,10 @@ record SwarmCheck(
                     "tombstones: kept for membership.forget, or until space is short, because an agent left with its data at about "
                             + Instant.ofEpochSecond(swarm.leftMillis() / 1_000) + ". Nothing needs to be done");
         }
-        if (swarm.horizonMillis() != null) {
-            notes.add("horizon: an agent may be away for "
-                    + CollectionWatch.describe(Duration.ofMillis(swarm.horizonMillis()))
-                    + " and still learn of every deletion");
-        }
-        if (Boolean.FALSE.equals(health.provenSenders())) {
+        notes.add("horizon: an agent may be away for "
+                + CollectionWatch.describe(Duration.ofMillis(swarm.horizonMillis()))
+                + " and still learn of every deletion");
+        if (!health.provenSenders()) {
             notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
         }
         return notes;
@@ -244,7 +216,7 @@ record SwarmCheck(
             notes.add(known.reachability() + ": " + known.explanation());
         }
         if (known.clients() > 0) {
-            notes.add("relay: " + agent.name() + " forwards for " + known.clients()
+            notes.add("relay: " + agent.agentName() + " forwards for " + known.clients()
                     + (known.clients() == 1 ? " member" : " members")
                     + (known.dropped() == 0
                             ? ""
@@ -252,9 +224,10 @@ record SwarmCheck(
         }
         known.detours().entrySet().stream()
                 .limit(NAMED_MAX)
-                .forEach(detour -> notes.add("broken link: " + agent.name() + " at " + agent.address() + " reaches "
-                        + detour.getKey() + " only through " + detour.getValue()
-                        + ". Allow UDP between the two, in both directions"));
+                .forEach(
+                        detour -> notes.add("broken link: " + agent.agentName() + " at " + agent.address() + " reaches "
+                                + detour.getKey() + " only through " + detour.getValue()
+                                + ". Allow UDP between the two, in both directions"));
         return notes;
     }
 
@@ -272,9 +245,9 @@ record SwarmCheck(
     }
 
     private static String describe(LegacyDocument legacy) {
-        String where = legacy.agent() == null
+        String where = legacy.agentId() == null
                 ? "agent " + legacy.witness() + " is in contact with one"
-                : legacy.agent() + " is one";
+                : legacy.agentId() + " is one";
         return "waiting for flat agents to restart as hierarchical (" + where + ")";
     }
 }

@@ -25,10 +25,8 @@ public final class VersionCommand extends ApiCommand {
 
     private static void print(VersionDocument agent, PrintWriter out) {
         out.println("murmur " + Build.VERSION);
-        out.println("agent  " + agent.version() + ", " + agent.name() + " " + agent.agent() + " at " + agent.address()
-                + ", incarnation " + agent.incarnation());
-        if (agent.identity() != null) {
-            out.println("       identity " + agent.identity());
-        }
+        out.println("agent  " + agent.release() + ", " + agent.agentName() + " " + agent.agentId() + " at "
+                + agent.address() + ", incarnation " + agent.incarnation());
+        out.println("       identity " + agent.identity());
     }
 }

@@ -100,7 +100,7 @@ public final class DelegateCommand extends ApiCommand {
                 .unawareOf(id)
                 .filter(IssuerDocument::live)
                 .map(IssuerDocument::id);
-        Delegations.await(timeout, "the retirement, which stays published. It takes release 0.6 or later", unaware);
+        Delegations.await(timeout, "the retirement, which stays published", unaware);
     }
 
     /** Prepares all first, so that a mistyped name leaves nothing half done. */

@@ -114,8 +114,8 @@ public final class Delegations {
         for (DelegationFile file : files) {
             var _ = client.post("/v1/delegations", file.text().getBytes(StandardCharsets.UTF_8));
         }
-        String advice = "the delegation, which stays published for a week. An issuer must run release 0.4 or later,"
-                + " with security.passport and store.dataDir; see `murmur health` there";
+        String advice = "the delegation, which stays published for a week. An issuer needs"
+                + " security.passport and store.dataDir; see `murmur health` there";
         await(wait, advice, () -> {
             List<String> listed = issuers(client).issuers().stream()
                     .map(IssuerDocument::delegation)

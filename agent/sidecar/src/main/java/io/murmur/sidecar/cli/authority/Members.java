@@ -44,7 +44,7 @@ public final class Members {
         if (coverage != null
                 && coverage.partial()
                 && !name.equals(Json.read(client.get("/v1/version"), VersionDocument.class)
-                        .name())) {
+                        .agentName())) {
             throw new Failure(
                     Failure.NEGATIVE,
                     "specify the member by id, because the search by name is partial: " + coverage.explanation());

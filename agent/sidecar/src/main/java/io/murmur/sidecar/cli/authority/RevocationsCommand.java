@@ -40,13 +40,10 @@ public final class RevocationsCommand extends ApiCommand {
     public Integer call() throws SwarmFileException, InterruptedException {
         String response = client().get("/v1/revocations");
         RevocationsDocument document = Json.read(response, RevocationsDocument.class);
-        for (int i = 0; i < RETRIES && Boolean.TRUE.equals(document.partial()); i++) {
+        for (int i = 0; i < RETRIES && document.partial(); i++) {
             Thread.sleep(RETRY_INTERVAL);
             response = client().get("/v1/revocations");
             document = Json.read(response, RevocationsDocument.class);
-        }
-        if (document.file() == null) {
-            throw new Failure(Failure.NEGATIVE, "the agent is of release 0.6 or earlier, and has no such list");
         }
         RevocationList list = SwarmFile.REVOCATIONS.parse(document.file());
         if (file != null) {
@@ -56,7 +53,7 @@ public final class RevocationsCommand extends ApiCommand {
         if (file != null) {
             say("saved " + file + " for `murmur verify --revocations`");
         }
-        if (Boolean.TRUE.equals(document.partial())) {
+        if (document.partial()) {
             warn("the list is partial: the agent is joining, leaving, full or cut off"
                     + (list.partial() && list.syncedMillis() > 0
                             ? ". It is complete at least up to " + Display.time(list.syncedMillis())

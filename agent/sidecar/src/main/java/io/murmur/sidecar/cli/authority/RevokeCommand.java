@@ -68,7 +68,7 @@ public final class RevokeCommand extends ApiCommand {
             show(
                     client().post("/v1/revocations" + (force ? "?force=true" : ""), revocation),
                     RevocationDocument.class,
-                    (revoked, out) -> out.println("the passport of agent " + revoked.agent() + " is revoked"
+                    (revoked, out) -> out.println("the passport of agent " + revoked.agentId() + " is revoked"
                             + (revoked.renewed()
                                     ? ". It has a later one, which is still valid: revoke that too"
                                     : "")));

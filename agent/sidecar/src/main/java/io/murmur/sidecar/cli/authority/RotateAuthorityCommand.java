@@ -174,10 +174,8 @@ public final class RotateAuthorityCommand extends ApiCommand {
         Path list = formerFile(old.publicKey(), ".revocations");
         OutputFile.write(keys, old.publicKeys());
         RevocationsDocument revocations = Json.read(client().get("/v1/revocations"), RevocationsDocument.class);
-        if (revocations.file() != null) {
-            OutputFile.write(list, revocations.file());
-            say("saved " + keys + " and " + list);
-        }
+        OutputFile.write(list, revocations.file());
+        say("saved " + keys + " and " + list);
     }
 
     /**
@@ -199,8 +197,8 @@ public final class RotateAuthorityCommand extends ApiCommand {
     /** Says who may be behind a partition; empty if nobody is. */
     private String absent() {
         RevocationsDocument list = Json.read(client().get("/v1/revocations"), RevocationsDocument.class);
-        Set<String> removed = new HashSet<>(Objects.requireNonNullElse(list.retiredIds(), List.of()));
-        list.revocations().stream().filter(each -> !each.renewed()).forEach(each -> removed.add(each.agent()));
+        Set<String> removed = new HashSet<>(list.retiredIds());
+        list.revocations().stream().filter(each -> !each.renewed()).forEach(each -> removed.add(each.agentId()));
         String dead = new MemberPages(client(), "&status=dead", Duration.ZERO)
                 .readAll(Integer.MAX_VALUE).members().stream()
                         .filter(each -> !each.isEphemeral() && !removed.contains(each.id()))
@@ -210,7 +208,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
         if (!dead.isEmpty()) {
             return "these members are dead: " + dead;
         }
-        return Boolean.TRUE.equals(list.partial()) ? "this agent's list of revocations is partial" : "";
+        return list.partial() ? "this agent's list of revocations is partial" : "";
     }
 
     private Path formerFile(Bytes former, String suffix) {

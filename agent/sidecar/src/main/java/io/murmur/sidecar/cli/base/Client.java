@@ -273,7 +273,7 @@ public final class Client {
     }
 
     private String agentId() {
-        return Json.read(get(VERSION), VersionDocument.class).agent();
+        return Json.read(get(VERSION), VersionDocument.class).agentId();
     }
 
     private byte[] read(Response response) {

@@ -87,12 +87,6 @@ public final class CommandTrace {
 
     /** Requests a path below the route of traces. The request joins no trace, because it would distort that. */
     public static String get(Client client, String path) {
-        try {
-            return client.tracedBy(new CommandTrace(Map.of())).get("/v1/traces" + path, FETCH_WAIT);
-        } catch (Failure e) {
-            throw e.is("not-found") && String.valueOf(e.getMessage()).contains("no such path")
-                    ? new Failure(Failure.NEGATIVE, "the agent runs release 0.6 or earlier, which keeps no traces")
-                    : e;
-        }
+        return client.tracedBy(new CommandTrace(Map.of())).get("/v1/traces" + path, FETCH_WAIT);
     }
 }

@@ -90,17 +90,16 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
 
     /** Returns whether a full log may have dropped enrolments of a token. */
     boolean isIncomplete(String token) {
-        return log.truncated()
-                && (log.incompleteTokenIds() == null
-                        || log.incompleteTokenIds().contains(token)
+        List<String> incomplete = log.incompleteTokenIds(); // null unless the log is truncated
+        return incomplete != null
+                && (incomplete.contains(token)
                         || log.enrolments().stream()
                                 .noneMatch(each -> each.tokenId().equals(token)));
     }
 
     /** Returns the present and former issuers. */
     public Stream<IssuerDocument> issuers() {
-        return Stream.concat(
-                listed.issuers().stream(), Stream.ofNullable(listed.former()).flatMap(List::stream));
+        return Stream.concat(listed.issuers().stream(), listed.former().stream());
     }
 
     public boolean isRetired(String id) {
@@ -125,9 +124,9 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
         return Display.line(issuer.name() == null ? issuer.id() : issuer.name());
     }
 
-    /** Returns what the issuers of the agent's principal know, its own knowledge first. Empty at release 0.5. */
+    /** Returns what the issuers of the agent's principal know, its own knowledge first. */
     Stream<IssuerKnowledgeDocument> knowledge() {
-        return log.issuers() == null ? Stream.empty() : log.issuers().stream();
+        return log.issuers().stream();
     }
 
     /** Returns the issuers that can deliver keys, and have not confirmed a retirement. */

@@ -30,8 +30,8 @@ public final class Enrolments {
     public static final String LIVE = "&status=live";
 
     private static final int NAMED_MAX = 10;
-    private static final IssuersDocument NO_ISSUERS = new IssuersDocument(List.of(), false, null);
-    private static final EnrolmentsDocument NO_LOG = new EnrolmentsDocument(List.of(), false, null, null, null);
+    private static final IssuersDocument NO_ISSUERS = new IssuersDocument(List.of(), false, List.of());
+    private static final EnrolmentsDocument NO_LOG = new EnrolmentsDocument(List.of(), false, null, null, List.of());
 
     private Enrolments() {}
 
@@ -76,8 +76,8 @@ public final class Enrolments {
         try {
             return request.get();
         } catch (Failure e) {
-            if (e.is("not-an-issuer") || e.is("not-found")) {
-                return none; // the agent has no passport, or is of an earlier release
+            if (e.is("not-an-issuer")) {
+                return none; // the agent has no passport
             }
             throw e;
         }

@@ -25,8 +25,7 @@ public final class Expulsion {
 
     private static final String ABSENT = " is not live, and may still redeem its token: wait for it";
     private static final String UNSHARED = " has a token that this one lacks: renew its delegation";
-    private static final String UNAWARE = " has not confirmed a retirement: start or upgrade it";
-    private static final String OLD = " lacks the ephemeral token, and may give keys to its members: upgrade it";
+    private static final String UNAWARE = " has not confirmed a retirement: start it";
     private static final String ROTATE =
             ": run `murmur ca rotate`, which ends all tokens and absent agents, and then `murmur keys rotate`";
 
@@ -34,7 +33,6 @@ public final class Expulsion {
     private final Set<String> tokens = new TreeSet<>();
     private final Set<String> kept = new HashSet<>();
     private final Set<String> ephemeral = new HashSet<>();
-    private final Set<String> ephemeralTokens = new HashSet<>();
     private String doubt = "";
 
     /** Plans the expulsion of some names or ids, or throws a {@link Failure}. The {@code trusted} ids stay. */
@@ -53,7 +51,6 @@ public final class Expulsion {
             tokens.addAll(before.tokensOf(id));
             if (before.isEphemeral(id)) {
                 ephemeral.add(id);
-                ephemeralTokens.addAll(before.tokensOf(id));
             } else if (before.tokensOf(id).isEmpty()) {
                 doubt = before.members().stream().anyMatch(each -> each.id().equals(id) && each.isEphemeral())
                         ? "this issuer does not know the token of " + id
@@ -121,22 +118,8 @@ public final class Expulsion {
                 now.unawareOf(issuer.id()).forEach(other -> blame(other, UNAWARE));
             } else if (mayRedeem(now, issuer)) {
                 blame(issuer, issuer.live() ? UNSHARED : ABSENT);
-            } else if (issuer.live() && now.listed().issuers().contains(issuer) && lacksEphemeralToken(now, issuer)) {
-                blame(issuer, OLD);
             }
         }
-    }
-
-    /** An issuer of release 0.7 ignores such a token, but takes its passports for lasting ones. */
-    private boolean lacksEphemeralToken(Admissions now, IssuerDocument issuer) {
-        List<String> shared = now.knowledge()
-                .limit(1)
-                .flatMap(own -> own.tokenIds().stream())
-                .filter(ephemeralTokens::contains)
-                .toList();
-        return now.knowledge()
-                .anyMatch(known -> known.issuerId().equals(issuer.id())
-                        && !known.tokenIds().containsAll(shared));
     }
 
     private boolean mayRedeem(Admissions now, IssuerDocument issuer) {

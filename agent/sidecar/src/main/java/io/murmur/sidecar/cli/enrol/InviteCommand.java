@@ -80,7 +80,7 @@ public final class InviteCommand extends ApiCommand {
                 client().post(PATH + query, new byte[0]),
                 JoinTokenDocument.class,
                 (created, out) -> out.println(created.token()));
-        if (Boolean.TRUE.equals(token.deliversKeys()) && !json()) {
+        if (token.deliversKeys() && !json()) {
             // Where the token goes to a file or a script, standard error may go to a log.
             out().flush();
             warn(JoinToken.parse(String.valueOf(token.token())).describeSeeds());

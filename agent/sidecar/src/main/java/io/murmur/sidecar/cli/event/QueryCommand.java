@@ -60,7 +60,7 @@ public final class QueryCommand extends ApiCommand {
 
     private static void print(QueryDocument query, PrintWriter out) {
         query.answers().forEach(reply -> {
-            String agent = reply.agent() == null ? reply.id() : reply.agent();
+            String agent = reply.agentName() == null ? reply.agentId() : reply.agentName();
             out.println(agent + ": " + Display.line(reply.content()).strip());
         });
         Integer asked = query.asked();

@@ -19,6 +19,6 @@ final class LifetimeOptions {
 
     /** Returns the query parameters, each with a leading ampersand. */
     String parameter() {
-        return (ttl == null ? "" : "&ttl=" + Client.escaped(ttl)) + (ephemeral ? "&lifetime=owner" : "");
+        return (ttl == null ? "" : "&ttl=" + Client.escaped(ttl)) + (ephemeral ? "&lifetime=ephemeral" : "");
     }
 }

@@ -165,7 +165,7 @@ public final class ProofCommand extends ApiCommand {
             OutputFile.write(file, proof.text());
         }
         document.others().forEach(other -> warn(Display.line(other.name() + " " + other.reason())));
-        Stream.ofNullable(document.warnings()).flatMap(List::stream).forEach(each -> warn(Display.line(each)));
+        document.warnings().forEach(each -> warn(Display.line(each)));
         warnOfNamesake(proof.claim().entry());
         if (json()) {
             out().println(response);

@@ -298,7 +298,7 @@ final class BackupCommands {
             for (ErasedReplicaDocument replica : erasure.replicas()) {
                 table.row(
                         Integer.toString(replica.shard()),
-                        replica.agent().isEmpty() ? "-" : replica.agent(),
+                        replica.agentName().isEmpty() ? "-" : replica.agentName(),
                         replica.confirmed() ? "confirmed" : "not confirmed: " + replica.reason());
             }
             table.print(out);

@@ -17,16 +17,14 @@ final class HeldSession implements AutoCloseable {
 
     private final Client client;
     private final String id;
-    private final boolean lockDelay;
     private final SessionLease lease;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().factory());
 
-    private HeldSession(Client client, String response, boolean lockDelay) {
+    private HeldSession(Client client, String response) {
         SessionDocument session = Json.read(response, SessionDocument.class);
         this.client = client;
         this.id = session.session();
-        this.lockDelay = lockDelay;
         // Opening may have waited for an election, so the lease starts with a renewal.
         long sentNanos = System.nanoTime();
         client.put("/v1/sessions/" + id, new byte[0], Map.of());
@@ -38,19 +36,8 @@ final class HeldSession implements AutoCloseable {
     }
 
     static HeldSession open(Client client, String ttl) {
-        String path = "/v1/sessions?ttl=" + Client.escaped(ttl);
-        try {
-            return new HeldSession(client, client.post(path + "&lockDelay=true", new byte[0]), true);
-        } catch (Failure e) {
-            if (!e.is("bad-request")) {
-                throw e;
-            }
-            HeldSession session = new HeldSession(client, client.post(path, new byte[0]), false);
-            System.err.println(
-                    "murmur: this agent does not support lock delays, so the lock may be released before the command has"
-                            + " stopped; upgrade the agent");
-            return session;
-        }
+        String path = "/v1/sessions?lockDelay=true&ttl=" + Client.escaped(ttl);
+        return new HeldSession(client, client.post(path, new byte[0]));
     }
 
     String id() {
@@ -83,7 +70,7 @@ final class HeldSession implements AutoCloseable {
     public void close() {
         timer.shutdownNow();
         try {
-            client.delete("/v1/sessions/" + id + (lockDelay ? "?force=true" : ""), Map.of());
+            client.delete("/v1/sessions/" + id + "?force=true", Map.of());
         } catch (Failure e) {
             System.err.println("murmur: session " + id + " stays open until its TTL expires: " + e.getMessage());
         }

@@ -68,7 +68,7 @@ public final class ForgetCommand extends ApiCommand {
         }
         Map<String, MemberDocument> byId = new LinkedHashMap<>();
         for (String filter : filters) {
-            MembersDocument found = list(filter);
+            MembersDocument found = new MemberPages(client(), filter, Duration.ZERO).readAll(SEARCHED_MAX);
             found.members().stream().filter(this::matches).forEach(member -> byId.putIfAbsent(member.id(), member));
             if (byId.values().stream().anyMatch(MemberDocument::isDead)) {
                 break;
@@ -76,17 +76,6 @@ public final class ForgetCommand extends ApiCommand {
             warnIfPartial(found.coverage());
         }
         return List.copyOf(byId.values());
-    }
-
-    private MembersDocument list(String filter) {
-        try {
-            return new MemberPages(client(), filter, Duration.ZERO).readAll(SEARCHED_MAX);
-        } catch (Failure failure) {
-            if (!failure.is("bad-request")) {
-                throw failure;
-            }
-            return new MemberPages(client(), "", Duration.ZERO).readAll(0); // release 0.2 has no filters
-        }
     }
 
     /** Prefers the dead member if several match. */

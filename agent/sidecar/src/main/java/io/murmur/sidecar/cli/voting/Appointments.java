@@ -84,8 +84,8 @@ public final class Appointments {
         List<String> named = ids.stream().map(Encodings::hex).toList();
         for (var revocation : Json.read(client.get("/v1/revocations"), RevocationsDocument.class)
                 .revocations()) {
-            if (named.contains(revocation.agent()) && !revocation.renewed()) {
-                throw new Failure(Failure.NEGATIVE, "member " + revocation.agent() + " is revoked: leave it out");
+            if (named.contains(revocation.agentId()) && !revocation.renewed()) {
+                throw new Failure(Failure.NEGATIVE, "member " + revocation.agentId() + " is revoked: leave it out");
             }
         }
     }

@@ -39,7 +39,6 @@ record CensusClient(ApiCommand command) {
         return true;
     }
 
-    /** An agent of an earlier release has no routes for censuses. */
     private @Nullable String find(String path) {
         try {
             return command.client().get(path);

@@ -87,7 +87,7 @@ final class WeightOptions {
                     Failure.NEGATIVE,
                     "no support for factors in the last " + SUPPORT_VALIDITY.toDays() + " days from "
                             + String.join(", ", missing)
-                            + ": upgrade and start them, run `murmur voters --support FILE`, and pass that file as --support");
+                            + ": start them, run `murmur voters --support FILE`, and pass that file as --support");
         }
     }
 

@@ -25,7 +25,7 @@ public final class HealthDocuments {
      * @param provenSenders whether it accepts only datagrams that prove their sender: {@code security.envelopeMin} is 3
      * @param progress what the agent is waiting for, while it is {@code joining}
      * @param missingValues the number of large values that it should store and lacks, including those that it is
-     *     fetching; older releases omit it
+     *     fetching
      * @param writeLagMillis how long the other agents take to apply this one's writes; absent unless it has just written
      *     many
      */
@@ -39,9 +39,9 @@ public final class HealthDocuments {
             String swarmRoot,
             String status,
             List<TroubleDocument> troubles,
-            @Nullable Boolean provenSenders,
+            boolean provenSenders,
             @Nullable String progress,
-            @Nullable Integer missingValues,
+            int missingValues,
             @Nullable Long writeLagMillis) {
         /** How {@code progress} begins once the agent has found its swarm. */
         public static final String SYNCHRONISING = "synchronising with its peers";
@@ -66,16 +66,15 @@ public final class HealthDocuments {
     /**
      * The agent's identity and version.
      *
-     * @param version the Murmur version
-     * @param agent the agent's id, 16 hexadecimal digits
-     * @param name the name chosen by its operator
+     * @param version the old name of {@code release}
+     * @param agent the old name of {@code agentId}
+     * @param name the old name of {@code agentName}
      * @param address its gossip address
      * @param incarnation increases when the agent restarts or refutes a suspicion
-     * @param identity identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id;
-     *     older releases omit it
-     * @param release the same as {@code version}; older releases omit it
-     * @param agentId the same as {@code agent}; older releases omit it
-     * @param agentName the same as {@code name}; older releases omit it
+     * @param identity identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id
+     * @param release the Murmur version
+     * @param agentId the agent's id, 16 hexadecimal digits
+     * @param agentName the name chosen by its operator
      */
     public record VersionDocument(
             String version,
@@ -83,8 +82,8 @@ public final class HealthDocuments {
             String name,
             String address,
             long incarnation,
-            @Nullable String identity,
-            @Nullable String release,
-            @Nullable String agentId,
-            @Nullable String agentName) {}
+            String identity,
+            String release,
+            String agentId,
+            String agentName) {}
 }

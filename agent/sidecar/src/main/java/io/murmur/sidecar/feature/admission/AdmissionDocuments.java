@@ -28,24 +28,21 @@ public final class AdmissionDocuments {
     /**
      * A published revocation.
      *
-     * @param agent the id of the agent whose passport is revoked
-     * @param agentId the same as {@code agent}; older releases omit it
+     * @param agent the old name of {@code agentId}
+     * @param agentId the id of the agent whose passport is revoked
      * @param untilMillis until when agents retain it, in milliseconds since the Unix epoch
      * @param renewed whether the agent has a later passport, which is still valid
      */
-    public record RevocationDocument(String agent, @Nullable String agentId, long untilMillis, boolean renewed) {}
+    public record RevocationDocument(String agent, String agentId, long untilMillis, boolean renewed) {}
 
     /**
      * The revocations that an agent has received.
      *
      * @param revocations ordered by agent id
-     * @param retiredIds the ids of the retired issuers that are not revoked; older releases omit it
-     * @param file both with their signatures, as the text to save for {@code murmur verify}; older releases omit it
+     * @param retiredIds the ids of the retired issuers that are not revoked
+     * @param file both with their signatures, as the text to save for {@code murmur verify}
      * @param partial whether the agent may lack some, because it is joining, leaving, full, out of sync or cut off
      */
     public record RevocationsDocument(
-            List<RevocationDocument> revocations,
-            @Nullable List<String> retiredIds,
-            @Nullable String file,
-            @Nullable Boolean partial) {}
+            List<RevocationDocument> revocations, List<String> retiredIds, String file, boolean partial) {}
 }

@@ -95,7 +95,6 @@ public final class Revocations {
 
     private synchronized boolean insert(Revocation revocation) {
         Revocation first = table.nextToDrop();
-        // Agents of release 0.7 keep publishing one that has ended.
         if (hasEnded(revocation) || !table.add(revocation)) {
             return false;
         }

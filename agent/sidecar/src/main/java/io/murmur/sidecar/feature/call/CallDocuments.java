@@ -13,9 +13,9 @@ public final class CallDocuments {
      * A worker that takes calls.
      *
      * @param id identifies it at this agent, until its stream ends
-     * @param clockMillis the agent's monotonic clock; release 0.4 omits it
+     * @param clockMillis the agent's monotonic clock
      */
-    public record WorkerDocument(String id, @Nullable Long clockMillis) {}
+    public record WorkerDocument(String id, long clockMillis) {}
 
     /**
      * A part of a response.
@@ -54,8 +54,7 @@ public final class CallDocuments {
      * @param callerName its name, which is only its own word
      * @param proven whether a pair key proves `caller`
      * @param timeoutMillis the time until it is cancelled
-     * @param clockMillis the agent's monotonic clock at the start of that time, which shows how late the event is read;
-     *     release 0.4 omits it
+     * @param clockMillis the agent's monotonic clock at the start of that time, which shows how late the event is read
      * @param traceparent its W3C trace context; absent if it has none
      */
     public record IncomingCallDocument(
@@ -66,7 +65,7 @@ public final class CallDocuments {
             String callerName,
             boolean proven,
             long timeoutMillis,
-            @Nullable Long clockMillis,
+            long clockMillis,
             @Nullable String traceparent) {
         static IncomingCallDocument of(Received call, long clockMillis) {
             PartDocument body = PartDocument.of(new StreamPart(call.body(), false));

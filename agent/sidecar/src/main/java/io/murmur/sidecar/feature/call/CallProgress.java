@@ -144,7 +144,7 @@ final class CallProgress {
     }
 
     private void failOrWait(Problem problem) {
-        if (spec.waits() && !problem.is(ProblemKind.CALLEE_RELEASE)) {
+        if (spec.waits()) {
             agent.waiting().add(this, problem);
         } else if (isNoInstance(problem)
                 && spec.agent().isEmpty()
@@ -233,7 +233,6 @@ final class CallProgress {
                                 ? name + " takes no more calls at once, and no other did"
                                 : "at " + name + ": " + message);
             case NOT_SERVED -> Problem.of(ProblemKind.NO_INSTANCE, "at " + name + ": " + message);
-            case UNSUPPORTED -> Problem.of(ProblemKind.CALLEE_RELEASE, "upgrade " + name + " to release 0.4 or later");
             case UNREACHABLE -> Problem.of(ProblemKind.CALLEE_UNREACHABLE, name + " did not respond");
             case OVERLOADED ->
                 Problem.of(

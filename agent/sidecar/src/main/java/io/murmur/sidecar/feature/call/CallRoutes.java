@@ -2,7 +2,6 @@ package io.murmur.sidecar.feature.call;
 
 import static io.murmur.sidecar.api.http.ProblemKind.BAD_REQUEST;
 import static io.murmur.sidecar.api.http.ProblemKind.CALLEE_BUSY;
-import static io.murmur.sidecar.api.http.ProblemKind.CALLEE_RELEASE;
 import static io.murmur.sidecar.api.http.ProblemKind.CALLEE_UNREACHABLE;
 import static io.murmur.sidecar.api.http.ProblemKind.CALLS;
 import static io.murmur.sidecar.api.http.ProblemKind.CALL_ENDED;
@@ -172,7 +171,7 @@ public final class CallRoutes implements Feature {
     private static Route calling(Route route) {
         return route.parameters(CallSpec.PARAMETERS.toArray(Parameter[]::new))
                 .binaryRequestBody()
-                .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_RELEASE, CALLEE_UNREACHABLE, CALLS)
+                .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_UNREACHABLE, CALLS)
                 .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING)
                 .problems(IDENTITY, LEAVING, ProblemKind.INCOMPLETE);
     }

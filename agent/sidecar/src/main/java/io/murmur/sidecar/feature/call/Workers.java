@@ -36,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 /** Passes the calls that arrive to this agent's workers, and their responses back. Thread-safe. */
 public final class Workers implements Observer {
     public static final int CONCURRENCY_MAX = 1_024;
-    /** Why a call that arrived before the start is not served. */
-    public static final String STARTING = "the agent is starting";
 
     private static final int MESSAGE_BYTES_MAX = 4_096;
 
@@ -150,7 +148,7 @@ public final class Workers implements Observer {
         recorder = signals;
         commands = started;
         registrations = own;
-        early.forEach(call -> send(call, CallOutcome.NOT_SERVED, Bytes.utf8(STARTING)));
+        early.forEach(call -> send(call, CallOutcome.NOT_SERVED, Bytes.utf8("the agent is starting")));
         early.clear();
     }
 

@@ -34,10 +34,7 @@ public final class IssuerDocuments {
      * @param deliverKey this agent's `security.deliverKey`
      * @param former the unrevoked issuers that are retired, or whose delegations have ended
      */
-    public record IssuersDocument(
-            List<IssuerDocument> issuers,
-            boolean deliverKey,
-            @Nullable List<IssuerDocument> former) {}
+    public record IssuersDocument(List<IssuerDocument> issuers, boolean deliverKey, List<IssuerDocument> former) {}
 
     /**
      * A delegation that is on its way to its agent.

@@ -239,7 +239,7 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                 .u8(seeds.size());
         seeds.forEach(seed -> fields.text(seed.toString()));
         if (ephemeral) {
-            fields.u8(1); // release 0.7, which has no ephemeral members, rejects the token
+            fields.u8(1); // ephemeral
         }
         RecordWriter to = new RecordWriter()
                 .u16(Short.BYTES + fields.length() + Integer.BYTES)

@@ -28,7 +28,7 @@ public final class JoinTokenDocuments {
             long untilMillis,
             int uses,
             int used,
-            @Nullable Boolean deliversKeys,
+            boolean deliversKeys,
             @Nullable Boolean ephemeral,
             @Nullable String token) {
         static JoinTokenDocument of(JoinTokens.Status status, @Nullable String token) {
@@ -104,7 +104,7 @@ public final class JoinTokenDocuments {
             boolean truncated,
             @Nullable List<String> incompleteTokenIds,
             @Nullable Long pendingMillis,
-            @Nullable List<IssuerKnowledgeDocument> issuers) {}
+            List<IssuerKnowledgeDocument> issuers) {}
 
     /**
      * What an issuer has confirmed.

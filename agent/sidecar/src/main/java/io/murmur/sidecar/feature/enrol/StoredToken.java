@@ -132,7 +132,7 @@ final class StoredToken {
         return agents.reversed().keySet().stream().limit(TokenReport.RECENT_MAX).toList();
     }
 
-    /** Replaces the record. A deleted token loses its log, so that release 0.3 does not redeem it either. */
+    /** Replaces the record. A deleted token loses its log. */
     void update(TokenRecord next) throws IOException {
         if (next.isDeleted() && logged != NO_LOG) {
             dropLog(next);

@@ -25,7 +25,7 @@ record TokenRecord(
     static final int SOURCES_MAX = 8;
     private static final int FORMAT = 1;
 
-    /** The same fields. An issuer of release 0.7 ignores it, and so gives out no lasting passport for the token. */
+    /** The record of an ephemeral token, with the same fields. */
     private static final int EPHEMERAL_FORMAT = 2;
 
     /**

@@ -115,10 +115,10 @@ public final class EventDocuments {
     /**
      * One agent's response to a query.
      *
-     * @param agent the agent's name; absent if its group did not respond to the request for names
-     * @param id the agent's id
-     * @param agentId the same as {@code id}; older releases omit it
-     * @param agentName the same as {@code agent}; older releases omit it
+     * @param agent the old name of {@code agentName}
+     * @param id the old name of {@code agentId}
+     * @param agentId the agent's id
+     * @param agentName the agent's name; absent if its group did not respond to the request for names
      * @param answer the response as text; absent if it is not UTF-8
      * @param answerBase64 the response in Base64; present only if it is not UTF-8
      * @param afterMillis how long the response took
@@ -126,7 +126,7 @@ public final class EventDocuments {
     public record ReplyDocument(
             @Nullable String agent,
             String id,
-            @Nullable String agentId,
+            String agentId,
             @Nullable String agentName,
             @Nullable String answer,
             @Nullable String answerBase64,

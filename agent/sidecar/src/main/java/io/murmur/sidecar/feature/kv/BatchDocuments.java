@@ -26,7 +26,7 @@ public final class BatchDocuments {
      * @param scope {@code swarm} (the default), {@code group} or {@code agent}
      * @param writers the only agents that may write the key, as in the parameter of that name
      * @param ttl the time to live of the entry, such as {@code 30s}
-     * @param lifetime {@code ephemeral} or its synonym {@code owner} if the entry expires when its writer dies or leaves
+     * @param lifetime {@code ephemeral} (formerly {@code owner}) if the entry expires when its writer dies or leaves
      * @param ifMatch the version that the entry must currently have
      * @param ifAbsent {@code true} if the entry must not exist
      */

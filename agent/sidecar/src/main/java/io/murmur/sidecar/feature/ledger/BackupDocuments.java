@@ -22,10 +22,9 @@ public final class BackupDocuments {
      *
      * @param restore its id
      * @param version the version of every restored key; later versions and fencing tokens are higher
-     * @param versionText the version as a string, like that of an entry; older releases omit it
+     * @param versionText the version as a string, like that of an entry
      */
-    public record RestoreDocument(
-            String restore, long version, @Nullable String versionText) {}
+    public record RestoreDocument(String restore, long version, String versionText) {}
 
     /**
      * The result of an erasure.
@@ -39,15 +38,15 @@ public final class BackupDocuments {
      * One replica's result in an erasure.
      *
      * @param shard its shard
-     * @param agent the name of its agent; empty if no agent is known to have the shard
-     * @param agentName the same as {@code agent}; older releases omit it
+     * @param agent the old name of {@code agentName}
+     * @param agentName the name of its agent; empty if no agent is known to have the shard
      * @param confirmed whether its files are free of the values that were deleted or overwritten before the request
      * @param reason why it has not confirmed; absent if it has
      */
     public record ErasedReplicaDocument(
             int shard,
             String agent,
-            @Nullable String agentName,
+            String agentName,
             boolean confirmed,
             @Nullable String reason) {}
 }

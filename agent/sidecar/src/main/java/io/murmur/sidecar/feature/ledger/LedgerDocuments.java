@@ -23,7 +23,7 @@ public final class LedgerDocuments {
      *
      * @param key the key
      * @param version increases with every write of the key; 0 if the key is missing
-     * @param versionText the version as a string, like that of an entry; older releases omit it
+     * @param versionText the version as a string, like that of an entry
      * @param value the value as text; absent if it is not UTF-8, or was not read
      * @param valueBase64 the value in Base64; present only if it is not UTF-8
      */

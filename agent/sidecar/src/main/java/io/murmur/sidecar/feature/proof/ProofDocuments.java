@@ -13,14 +13,10 @@ public final class ProofDocuments {
      * @param file the text to save for {@code murmur verify}
      * @param signers the agents that signed it
      * @param others the agents that were asked, but disagreed, refused or did not respond
-     * @param warnings why a verifier with the authority's key and revocations would not count some signers; older releases
-     *     omit it
+     * @param warnings why a verifier with the authority's key and revocations would not count some signers
      */
     public record SignedProofDocument(
-            String file,
-            List<ProofSignerDocument> signers,
-            List<ProofSignerDocument> others,
-            @Nullable List<String> warnings) {}
+            String file, List<ProofSignerDocument> signers, List<ProofSignerDocument> others, List<String> warnings) {}
 
     /**
      * An agent that was asked to sign a proof.

@@ -62,8 +62,8 @@ public final class ServiceDocuments {
      * @param port the port that it listens on; 0 for a worker, which serves only calls
      * @param healthy whether its last check passed
      * @param reason why it is unhealthy; absent if it is healthy
-     * @param agent its agent's id
-     * @param agentId the same as {@code agent}; older releases omit it
+     * @param agent the old name of {@code agentId}
+     * @param agentId its agent's id
      * @param agentName its agent's name
      * @param zone its agent's zone; empty if that has none
      * @param check its health check; absent if it has none
@@ -76,7 +76,7 @@ public final class ServiceDocuments {
             boolean healthy,
             @Nullable String reason,
             String agent,
-            @Nullable String agentId,
+            String agentId,
             String agentName,
             String zone,
             @Nullable String check,

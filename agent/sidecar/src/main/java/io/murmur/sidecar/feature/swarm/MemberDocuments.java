@@ -108,7 +108,7 @@ public final class MemberDocuments {
      * @param coverage the number of live agents and groups, and whether some are missing
      * @param leftMillis roughly when an agent last left with its data directory, in milliseconds since the Unix epoch;
      *     absent unless tombstones are kept for that reason
-     * @param horizonMillis how long an agent may now be away and still find the tombstones that it missed; absent before release 0.6
+     * @param horizonMillis how long an agent may now be away and still find the tombstones that it missed
      */
     public record SwarmDocument(
             int dead,
@@ -118,7 +118,7 @@ public final class MemberDocuments {
             List<LegacyDocument> waitsFor,
             CoverageDocument coverage,
             @Nullable Long leftMillis,
-            @Nullable Long horizonMillis) {
+            long horizonMillis) {
         static SwarmDocument of(MembersDocument dead, Node node) {
             View view = node.view();
             long leftMillis = LeaveMarker.millis(view.state());
@@ -162,8 +162,8 @@ public final class MemberDocuments {
      *
      * @param kind {@code flat} while the swarm becomes a tree
      * @param witness the id of an agent that is in contact with one
-     * @param agent the id of that one; absent unless this agent is the witness
-     * @param agentId the same as {@code agent}; older releases omit it
+     * @param agent the old name of {@code agentId}
+     * @param agentId the id of that one; absent unless this agent is the witness
      */
     public record LegacyDocument(
             String kind,

@@ -112,7 +112,7 @@ public final class MemberRoutes implements Feature {
         return SwarmDocument.of(dead, node);
     }
 
-    /** Clients of earlier releases poll with neither of these options, and must not start a gather each time. */
+    /** Clients that poll with neither of these options must not start a gather each time. */
     private Covered<Page<MemberQuery.Row>> recentUnlessDeclined(ApiRequest request, MemberQuery query)
             throws ApiException {
         String cacheControl = request.header(CACHE_CONTROL.name());

@@ -18,7 +18,6 @@ final class Gaps {
         SILENT("%s did not respond."),
         DEAD("Dead members were not asked: %s."),
         BUSY("%s refused: too many traces are being fetched."),
-        RELEASE("No spans are kept by %s: release 0.6 or earlier."),
         OFF("No spans are kept by %s: telemetry.traceBuffer is 0."),
         INVALID("%s sent an invalid response."),
         STARTED("%s started or restarted after this trace began."),

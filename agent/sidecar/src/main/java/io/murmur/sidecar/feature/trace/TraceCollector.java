@@ -17,7 +17,6 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.call.OpenCalls;
-import io.murmur.sidecar.feature.call.Workers;
 import io.murmur.sidecar.feature.trace.Gaps.Kind;
 import io.murmur.sidecar.feature.trace.TraceDocuments.GapDocument;
 import io.murmur.sidecar.host.node.Node;
@@ -153,11 +152,10 @@ final class TraceCollector {
 
     private void addIfPartial(CoverageDocument coverage) {
         if (coverage.partial()) {
-            String old = groups > 0 ? " Agents of release 0.6 or earlier do not respond." : "";
             gaps.add(
                     "partial",
                     coverage.missingAgents(),
-                    "The search for spans is partial: " + coverage.explanation() + "." + old);
+                    "The search for spans is partial: " + coverage.explanation() + ".");
         }
     }
 
@@ -193,9 +191,7 @@ final class TraceCollector {
     }
 
     private static Result failed(Problem problem) {
-        boolean old = problem.is(ProblemKind.NO_INSTANCE) || problem.is(ProblemKind.CALLEE_RELEASE);
-        Kind gap = old && !problem.detail().contains(Workers.STARTING) ? Kind.RELEASE : Kind.SILENT;
-        return new Result(Bytes.NONE, problem.is(ProblemKind.CALLEE_BUSY) ? Kind.BUSY : gap, 0, 0);
+        return new Result(Bytes.NONE, problem.is(ProblemKind.CALLEE_BUSY) ? Kind.BUSY : Kind.SILENT, 0, 0);
     }
 
     private void accept(Member agent, Result result) {

@@ -47,7 +47,7 @@ public final class FactorDocuments {
      *
      * @param id the agent's id
      * @param name the agent's name; absent if this agent does not know it
-     * @param supports false if it has not responded: it is of an earlier release, down or unreachable
+     * @param supports false if it has not responded: it is down or unreachable
      */
     public record SupporterDocument(String id, @Nullable String name, boolean supports) {}
 }

@@ -23,7 +23,6 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sidecar.host.store.ContentStore;
 import io.murmur.sidecar.host.store.DiscardedStore;
@@ -455,12 +454,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     @Override
     public DatagramWriter borrowBuffer(Endpoint to) {
         writer.wrap(plain, Envelope.STAMP_BYTES, plain.length - Envelope.STAMP_BYTES);
-        return writer.withRuns(supports(to.address(), Capability.RUNS));
-    }
-
-    @Override
-    public boolean supports(Address peer, Capability capability) {
-        return channel.has(peer, capability);
+        return writer;
     }
 
     @Override

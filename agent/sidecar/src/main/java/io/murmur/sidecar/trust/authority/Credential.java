@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param delegation null if the authority signed the passport
  * @param formerIssuers the other issuers of the passports that this one renews, the most recent first. Without them,
- *     the holder of a stolen issuer could renew its passports elsewhere, and keep them after the revocation. An ephemeral passport has none, and names its token there: release 0.7 accepts no new field, and takes that for an issuer that nobody has revoked
+ *     the holder of a stolen issuer could renew its passports elsewhere, and keep them after the revocation. An ephemeral passport has none, and names its token there
  */
 public record Credential(Passport passport, @Nullable Delegation delegation, List<Bytes> formerIssuers) {
     /** The maximum length of the encoding. */
@@ -98,7 +98,7 @@ public record Credential(Passport passport, @Nullable Delegation delegation, Lis
 
     /**
      * Returns whether the passport and its grace period have ended. An ephemeral one has no grace period, and never
-     * counts if an issuer of release 0.7 has renewed it for longer.
+     * counts if it was issued for longer than {@link #EPHEMERAL_LIFETIME}.
      */
     public boolean hasLapsed(long nowMillis) {
         return isEphemeral()

@@ -9,7 +9,6 @@ import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.path.Route;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.security.Envelope;
@@ -116,10 +115,6 @@ public final class Channels {
 
     public void keyring(Keyring keyring) {
         both().forEach(channel -> channel.keyring(keyring));
-    }
-
-    public boolean has(Address peer, Capability capability) {
-        return direct.has(peer, capability) || relayed.has(peer, capability);
     }
 
     public boolean needsGreeting(Address peer) {

@@ -32,8 +32,7 @@ public final class HostChannel {
     }
 
     /**
-     * Sends a host message under the swarm's key, which needs no pair key. It may be lost or duplicated, and releases
-     * before 0.3 drop it.
+     * Sends a host message under the swarm's key, which needs no pair key. It may be lost or duplicated.
      */
     public void send(Address to, int kind, Bytes body) {
         checkKind(kind);

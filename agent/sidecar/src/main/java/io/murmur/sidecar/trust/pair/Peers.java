@@ -3,7 +3,6 @@ package io.murmur.sidecar.trust.pair;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.sidecar.os.transport.Addresses;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -32,9 +31,6 @@ final class Peers {
         private final InetSocketAddress socket;
         private int keyId = -1;
         private int rejected;
-        /** The bits of its {@link Capability}s, as of its last datagram. */
-        int capabilities;
-
         private long outdatedSinceNanos = NEVER;
 
         Peer(Address address) {

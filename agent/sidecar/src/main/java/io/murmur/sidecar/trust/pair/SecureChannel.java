@@ -8,10 +8,8 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Addressee;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramPeek;
-import io.murmur.protocol.wire.Family;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.pair.SourceLimit.Rate;
@@ -26,7 +24,6 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -165,10 +162,6 @@ public final class SecureChannel {
         if (pair == null && (required || frame)) {
             return false;
         }
-        if ((frame || DatagramLayout.extensionFamily(bytes, offset, length) == Family.PATH)
-                && !Capability.PATHS.isIn(pair == null ? peers.at(to).capabilities : pair.capabilities)) {
-            return true; // the peer would count it as malformed
-        }
         if (pair != null && frame) {
             transmitter.sendFrame(to, pair.key(), bytes, offset, length);
             return true;
@@ -185,13 +178,6 @@ public final class SecureChannel {
 
     private static boolean isFrame(byte[] bytes, int offset) {
         return Frame.startsWith(bytes[offset]);
-    }
-
-    boolean has(Address peer, Capability capability) {
-        PairTable.Pair pair = table.at(peer);
-        return pair != null
-                ? capability.isIn(pair.capabilities)
-                : !required && capability.isIn(peers.at(peer).capabilities);
     }
 
     boolean needsGreeting(Address peer) {
@@ -300,9 +286,7 @@ public final class SecureChannel {
         } else {
             table.suspend(from); // the peer no longer requires a pair key
         }
-        Peers.Peer peer = peers.at(from);
-        peer.recordKey(envelope.keyId());
-        peer.capabilities = envelope.capabilities();
+        peers.at(from).recordKey(envelope.keyId());
         return OpenResult.OPENED;
     }
 
@@ -396,7 +380,6 @@ public final class SecureChannel {
 
         @Override
         public void established(Address address, long nowNanos) {
-            Objects.requireNonNull(table.at(address)).capabilities = envelope.capabilities();
             sendAll(address, probes.resend(address, nowNanos), nowNanos);
             for (Backlog.Datagram queued : backlog.take(address, nowNanos)) {
                 if (!isHeldByAnother(queued.to())) {

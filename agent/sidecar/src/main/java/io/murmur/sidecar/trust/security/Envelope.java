@@ -1,6 +1,5 @@
 package io.murmur.sidecar.trust.security;
 
-import io.murmur.protocol.wire.Capability;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -38,8 +37,8 @@ public final class Envelope {
     private static final int KEY_AT = 3;
     private static final int MILLIS_BITS = 48;
     private static final long MILLIS_MAX = (1L << MILLIS_BITS) - 1;
-    /** Inverted, because the releases without any capability set all of these bits. */
-    private static final long CAPABILITIES = (long) ~Capability.ALL << MILLIS_BITS;
+    /** Three inverted bits, without which agents of 0.8 send no path messages, runs or copy requests. */
+    private static final long CAPABILITIES = ~7L << MILLIS_BITS;
 
     private List<Keyring.Key> keys;
     private final int swarmTag;
@@ -156,15 +155,15 @@ public final class Envelope {
      * @param pairs finds the pair key of an incoming session
      */
     public OpenResult open(byte[] bytes, int offset, int sealedLength, LongFunction<@Nullable PairKey> pairs) {
-        int wireVersion = sealedLength < OVERHEAD_BYTES ? 0 : bytes[offset];
-        boolean known = (wireVersion >= 1 && wireVersion <= PAIRED) || wireVersion == HOST_MESSAGE;
-        if (!known || sealedLength > sealedBytesMax) {
+        if (sealedLength < OVERHEAD_BYTES || sealedLength > sealedBytesMax) {
             return OpenResult.MALFORMED;
         }
+        int wireVersion = bytes[offset];
+        boolean known = wireVersion == 2 || wireVersion == PAIRED || wireVersion == HOST_MESSAGE;
         if (!namesSwarm(bytes, offset)) {
-            return OpenResult.OTHER_SWARM;
+            return known ? OpenResult.OTHER_SWARM : OpenResult.MALFORMED;
         }
-        if (wireVersion == 1) {
+        if (!known) {
             return OpenResult.OTHER_VERSION;
         }
         int index = indexOf((short) Gcm.SHORTS.get(bytes, offset + KEY_AT) & 0xFFFF);
@@ -261,11 +260,6 @@ public final class Envelope {
     /** Returns when the last opened datagram was sent, by its sender's wall clock. */
     public long sentMillis() {
         return sentMillis;
-    }
-
-    /** Returns the bits of the last opened datagram's sender; see {@link Capability}. */
-    public int capabilities() {
-        return ~(short) Gcm.SHORTS.get(plain, 0) & 0xFFFF;
     }
 
     /** Returns whether a sealed datagram has this swarm's tag, which proves nothing. */

@@ -147,7 +147,16 @@ final class SyntheticSwarm implements AutoCloseable {
     }
 
     private VersionDocument version() {
-        return new VersionDocument("test", Encodings.hex(self()), "agent-0", "127.0.0.1:1", 0, null, null, null, null);
+        return new VersionDocument(
+                "test",
+                Encodings.hex(self()),
+                "agent-0",
+                "127.0.0.1:1",
+                0,
+                "",
+                "test",
+                Encodings.hex(self()),
+                "agent-0");
     }
 
     private synchronized MembersDocument members() {

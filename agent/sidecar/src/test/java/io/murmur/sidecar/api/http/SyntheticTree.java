@@ -136,7 +136,7 @@ final class SyntheticTree {
 
     private SwarmDocument overview() {
         MembersDocument dead = members(new MemberQuery(MemberFilter.DEAD, 0, 5));
-        return new SwarmDocument(dead.total(), dead.members(), false, List.of(), List.of(), coverage(), null, null);
+        return new SwarmDocument(dead.total(), dead.members(), false, List.of(), List.of(), coverage(), null, 0);
     }
 
     private SubtreeDocument subtree(ApiRequest request) throws ApiException {

@@ -14,10 +14,9 @@ import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.IssuerKnowledgeDocumen
 import io.murmur.sidecar.trust.authority.Delegation;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What {@link AdmissionProperties} does not draw: relays, earlier releases, full logs and ephemeral members. */
+/** What {@link AdmissionProperties} does not draw: relays, full logs and ephemeral members. */
 class AdmissionsTest {
     private static final IssuerDocument ADA =
             new IssuerDocument("a", "ada", "", false, "fleet", Delegation.RETIRED, "");
@@ -49,7 +48,7 @@ class AdmissionsTest {
         assertTrue(whereCleoConfirms().relayed().anyMatch(warning -> warning.contains("cleo is relayed")));
     }
 
-    private static Admissions of(@Nullable List<String> incomplete, List<String> atCleo, EnrolmentDocument... log) {
+    private static Admissions of(List<String> incomplete, List<String> atCleo, EnrolmentDocument... log) {
         List<IssuerKnowledgeDocument> knowledge = List.of(
                 new IssuerKnowledgeDocument("b", List.of("t"), List.of()),
                 new IssuerKnowledgeDocument("c", atCleo, List.of()));
@@ -68,17 +67,15 @@ class AdmissionsTest {
         EnrolmentDocument eve = enrolled("eve", "t", false);
         assertEquals("", doubt(of(List.of("u"), List.of("t"), eve)));
         assertTrue(doubt(of(List.of("t"), List.of("t"), eve)).contains("a full log"));
-        assertTrue(doubt(of(null, List.of("t"), eve)).contains("a full log"), "release 0.7 names no tokens");
     }
 
     @Test
-    void anEphemeralMemberIsExpelledAloneOnceAllIssuersKnowItsToken() {
+    void anEphemeralMemberIsExpelledAlone() {
         EnrolmentDocument[] log = {enrolled("eve", "t", true), enrolled("fay", "t", true)};
         Admissions known = of(List.of(), List.of("t"), log);
         Expulsion plan = new Expulsion(known, List.of("eve"), List.of(), List.of());
         assertEquals(List.of(), plan.addSpares(known));
         assertEquals(List.of(Set.of("eve"), Set.of("t"), ""), List.of(plan.ids(), plan.tokens(), plan.doubt()));
-        assertTrue(doubt(of(List.of(), List.of(), log)).contains("the issuer c lacks the ephemeral token"));
     }
 
     @Test

@@ -71,7 +71,7 @@ class SecureChannelTest {
     }
 
     @Test
-    void anEarlierReleaseThatReplacesAPeerIsSentAVersionThatItReads() {
+    void anAgentWithoutPairKeysThatReplacesAPeerIsSentAVersionThatItReads() {
         End bob = wire.start(2, 1);
         assertTrue(ada.reaches(bob));
 

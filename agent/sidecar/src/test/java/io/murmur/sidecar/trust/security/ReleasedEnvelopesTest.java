@@ -2,7 +2,6 @@ package io.murmur.sidecar.trust.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.protocol.wire.Capability;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -34,12 +33,8 @@ class ReleasedEnvelopesTest {
     }
 
     @Test
-    void versionOneIsRejectedForItsVersion() {
-        assertEquals(
-                OpenResult.OTHER_VERSION,
-                open(
-                        "01ecd314c1b120454e523cd3fa000000008cb3e23aba247b925e3934f2babe6a68ad176704256101fad427060fe70a2d1c48ea"
-                                + "1c772026fdf29f2f"));
+    void anUnknownVersionIsRejectedAsSuch() {
+        assertEquals(OpenResult.OTHER_VERSION, open("04ecd314c1" + "00".repeat(60)));
     }
 
     @Test
@@ -47,7 +42,6 @@ class ReleasedEnvelopesTest {
         byte[] sealed = new byte[1_200];
         int length = receiver.seal(2, new byte[Envelope.STAMP_BYTES + 1], Envelope.STAMP_BYTES, 1, sealed);
         assertEquals(OpenResult.OPENED, receiver.open(sealed, 0, length));
-        assertEquals(Capability.ALL, receiver.capabilities());
         assertEquals("fff8", HexFormat.of().formatHex(receiver.plain(), 0, 2));
     }
 

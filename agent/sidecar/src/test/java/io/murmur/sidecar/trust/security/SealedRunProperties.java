@@ -43,15 +43,15 @@ class SealedRunProperties {
                 .toList();
     }
 
-    private static DatagramWriter writer(int capacity, boolean runs) {
+    private static DatagramWriter writer(int capacity) {
         DatagramWriter writer = new DatagramWriter();
         writer.wrap(new byte[capacity], 0, capacity);
-        writer.withRuns(runs).header(1, 2, 3, 4, Hash.ZERO);
+        writer.header(1, 2, 3, 4, Hash.ZERO);
         return writer;
     }
 
-    private static byte[] datagram(List<Entry> entries, boolean runs) {
-        DatagramWriter writer = writer(1 << 16, runs);
+    private static byte[] datagram(List<Entry> entries) {
+        DatagramWriter writer = writer(1 << 16);
         entries.forEach(entry -> assertTrue(writer.push(1, entry, null)));
         return Arrays.copyOf(writer.bytes(), writer.length());
     }
@@ -72,7 +72,7 @@ class SealedRunProperties {
             @ForAll @IntRange(min = 1, max = 40) int count,
             @ForAll long gaps,
             @ForAll @IntRange(min = 400, max = 4_000) int capacity) {
-        DatagramWriter writer = writer(capacity, true);
+        DatagramWriter writer = writer(capacity);
         List<Entry> sent = new ArrayList<>();
         for (Entry entry : batch(count)) {
             int before = writer.length();
@@ -88,23 +88,19 @@ class SealedRunProperties {
     }
 
     @Example
-    void aSealTravelsOnceButOnlyToThoseWhoReadRuns() {
+    void aSealTravelsOnce() {
         List<Entry> entries = batch(16);
-        assertTrue(DatagramPeek.startsWithRun(datagram(entries, true)));
-        assertFalse(DatagramPeek.startsWithRun(datagram(entries, false)));
+        assertTrue(DatagramPeek.startsWithRun(datagram(entries)));
         assertEquals(
                 100 + entries.stream().mapToInt(Entry::unsealedLength).sum(),
-                datagram(entries, true).length - DatagramLayout.HEADER_BYTES);
-        assertEquals(
-                entries.stream().mapToInt(DatagramWriter::pushBytes).sum(),
-                datagram(entries, false).length - DatagramLayout.HEADER_BYTES);
+                datagram(entries).length - DatagramLayout.HEADER_BYTES);
     }
 
     @Property(tries = 300)
     void aDamagedRunYieldsNoOtherGenuineEntry(
             @ForAll @IntRange(min = 2, max = 16) int count, @ForAll int position, @ForAll byte mask, @ForAll int cut) {
         List<Entry> sent = batch(count).subList(1, count);
-        byte[] bytes = datagram(sent, true);
+        byte[] bytes = datagram(sent);
         int body = bytes.length - DatagramLayout.HEADER_BYTES;
         bytes[DatagramLayout.HEADER_BYTES + Math.floorMod(position, body)] ^= mask;
         if (reader.read(bytes, 0, bytes.length - (cut % 4 == 0 ? Math.floorMod(cut, body) : 0)) == null) {
@@ -127,7 +123,7 @@ class SealedRunProperties {
 
     @Example
     void theFormatIsFixed() {
-        byte[] bytes = datagram(batch(3).subList(1, 3), true);
+        byte[] bytes = datagram(batch(3).subList(1, 3));
         String expected = """
                 0c 01 02 3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29
                 55e337f9ae77a8d982cfb7342425378ebba352acc5c510ec43b50835562dc637
