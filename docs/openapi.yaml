@@ -95,7 +95,7 @@ paths:
           description: "`not-found`: Not found."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -138,7 +138,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -205,7 +205,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -282,7 +282,7 @@ paths:
           description: "`precondition`: Precondition failed."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`elsewhere`: The value is unavailable. `incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`elsewhere`: The value is unavailable. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -401,7 +401,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -496,7 +496,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -562,7 +562,7 @@ paths:
           description: "`not-found`: Not found."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/convergence/{key}:
@@ -622,7 +622,7 @@ paths:
           description: "`not-found`: Not found."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/discarded:
@@ -817,7 +817,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets:
@@ -853,7 +853,7 @@ paths:
                 $ref: "#/components/schemas/ValueNames"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets/{set}:
@@ -908,7 +908,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -955,7 +955,7 @@ paths:
           description: "`busy`: The agent is busy. `elements`: Too many elements."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1017,7 +1017,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets/{set}/elements/{element}:
@@ -1066,7 +1066,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -1129,7 +1129,7 @@ paths:
           description: "`busy`: The agent is busy. `elements`: Too many elements."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1201,7 +1201,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1243,7 +1243,7 @@ paths:
                 $ref: "#/components/schemas/ValueNames"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}:
@@ -1298,7 +1298,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -1345,7 +1345,7 @@ paths:
           description: "`busy`: The agent is busy. `elements`: Too many elements."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1407,7 +1407,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}/fields/{field}:
@@ -1456,7 +1456,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -1526,7 +1526,7 @@ paths:
           description: "`busy`: The agent is busy. `elements`: Too many elements."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1598,7 +1598,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1640,7 +1640,7 @@ paths:
                 $ref: "#/components/schemas/ValueNames"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maxima/{maximum}:
@@ -1683,7 +1683,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -1746,7 +1746,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1790,7 +1790,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/minima:
@@ -1826,7 +1826,7 @@ paths:
                 $ref: "#/components/schemas/ValueNames"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/minima/{minimum}:
@@ -1869,7 +1869,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -1932,7 +1932,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1976,7 +1976,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/counters:
@@ -2012,7 +2012,7 @@ paths:
                 $ref: "#/components/schemas/ValueNames"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/counters/{counter}:
@@ -2052,7 +2052,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -2121,7 +2121,7 @@ paths:
           description: "`busy`: The agent is busy. `counters`: A limit of counters is reached."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown. `copies`: Fewer copies than requested."
@@ -2184,7 +2184,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2228,7 +2228,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/count:
@@ -2300,7 +2300,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/network:
@@ -2572,7 +2572,7 @@ paths:
                 $ref: "#/components/schemas/Members"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/swarm:
@@ -2669,7 +2669,7 @@ paths:
           description: "`no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -2712,7 +2712,7 @@ paths:
           description: "`busy`: The agent is busy. `questions`: Too many open questions."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2755,7 +2755,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2802,7 +2802,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2850,7 +2850,7 @@ paths:
           description: "`no-voters`: There are no voters yet. `closed`: The question has a result. `answered`: The agent has already answered."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -2886,7 +2886,7 @@ paths:
           description: "`no-voters`: There are no voters yet."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/questions-watch:
@@ -2926,7 +2926,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters:
@@ -2949,7 +2949,7 @@ paths:
           description: "`no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters/watch:
@@ -2980,7 +2980,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters/{voter}/evidence:
@@ -3013,7 +3013,7 @@ paths:
           description: "`no-voters`: There are no voters yet."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/epoch:
@@ -3039,7 +3039,7 @@ paths:
           description: "`no-voters`: There are no voters yet."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -3086,7 +3086,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -3135,7 +3135,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -3206,7 +3206,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -3252,7 +3252,7 @@ paths:
           description: "`no-voters`: There are no voters yet. `not-attested`: The voters' post-quantum keys are not attested."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
         default:
           $ref: "#/components/responses/Problem"
   /v1/decisions/{question}/countersignatures/watch:
@@ -3293,7 +3293,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
         default:
           $ref: "#/components/responses/Problem"
   /v1/census/request:
@@ -3347,7 +3347,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/censuses:
@@ -3370,7 +3370,7 @@ paths:
           description: "`no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -3404,7 +3404,7 @@ paths:
           description: "`questions`: Too many open questions."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -3444,7 +3444,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -3479,7 +3479,7 @@ paths:
           description: "`closed`: The question has a result."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -3524,7 +3524,7 @@ paths:
           description: "`closed`: The question has a result. `answered`: The agent has already answered. `census`: The agent is not set up for a census."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -3557,7 +3557,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/revocations:
@@ -3722,7 +3722,7 @@ paths:
           description: "`no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/authority/plans:
@@ -4999,7 +4999,7 @@ paths:
           description: "`busy`: The agent is busy. `events`: Too many events."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -5091,7 +5091,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/query-responses/{id}:
@@ -5210,7 +5210,7 @@ paths:
           description: "`callee-busy`: The callee is busy. `calls`: Too many open calls."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
@@ -5308,7 +5308,7 @@ paths:
           description: "`callee-busy`: The callee is busy. `calls`: Too many open calls."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
@@ -5548,7 +5548,7 @@ paths:
           description: "`calls`: Too many open calls."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `signers`: Too few signers."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `signers`: Too few signers."
         default:
           $ref: "#/components/responses/Problem"
   /v1/traces:
@@ -5707,7 +5707,7 @@ paths:
                 $ref: "#/components/schemas/Aggregates"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/aggregates/{aggregate}:
@@ -5766,7 +5766,7 @@ paths:
           description: "`busy`: The agent is busy. `aggregates`: Too many aggregates."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -5851,7 +5851,7 @@ paths:
           description: "`not-found`: Not found."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -5892,7 +5892,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -5943,7 +5943,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/reports:
@@ -6159,7 +6159,7 @@ paths:
                 $ref: "#/components/schemas/ChosenAgents"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services:
@@ -6217,7 +6217,7 @@ paths:
                 $ref: "#/components/schemas/Services"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services/{service}:
@@ -6310,7 +6310,7 @@ paths:
                 $ref: "#/components/schemas/Instances"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -6497,7 +6497,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/targets:
@@ -7032,6 +7032,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Capacity"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -7071,7 +7074,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `joining`: The agent has not joined its swarm. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."

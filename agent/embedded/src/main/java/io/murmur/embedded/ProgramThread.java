@@ -36,8 +36,11 @@ final class ProgramThread {
     private static final long STOP_SECONDS = 2;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final String INCOMPLETE = "the agent lacks entries; " + IncompleteTrouble.REMEDY;
 
+    /** How long an action waits for a new agent's first state. */
+    private static final long STATE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Node node;
     private final Supplier<Program> programs;
     private final ScheduledThreadPoolExecutor executor;
     private final LoopDriver driver;
@@ -71,6 +74,7 @@ final class ProgramThread {
     }
 
     ProgramThread(Sidecar sidecar, Program first, Supplier<Program> programs) {
+        this.node = sidecar.node();
         this.program = first;
         this.programs = programs;
         executor = new ScheduledThreadPoolExecutor(1, task -> {
@@ -81,15 +85,18 @@ final class ProgramThread {
         trouble = sidecar.add(new ProgramTrouble(
                 sidecar.node().troubles(), sidecar.node().self().name()));
         driver = new LoopDriver(sidecar, this::schedule, trouble::overflowed);
-        context = new LoopContext(driver, this::isCurrent, () -> awaitEntries(sidecar.node()));
+        context = new LoopContext(driver, this::isCurrent, this::awaitEntries);
     }
 
-    /** While the agent lacks entries, an action's read fails. A callback's waits, because failing would end the program. */
-    private void awaitEntries(Node node) {
+    /** While the agent lacks entries, a read waits. Only an action's may fail, because a callback's would end the program. */
+    private void awaitEntries() {
+        long startNanos = System.nanoTime();
         try {
-            while (node.view().isIncomplete()) {
-                if (acting || executor.isShutdown() || Thread.currentThread().isInterrupted()) {
-                    throw new IllegalStateException(INCOMPLETE);
+            while (node.view().isIncomplete() || !node.view().hasState()) {
+                if ((acting && isOverdue(startNanos))
+                        || executor.isShutdown()
+                        || Thread.currentThread().isInterrupted()) {
+                    throw lacksEntries();
                 }
                 awaitsEntries = true;
                 LockSupport.parkNanos(POLL_NANOS);
@@ -97,6 +104,17 @@ final class ProgramThread {
         } finally {
             awaitsEntries = false;
         }
+    }
+
+    private boolean isOverdue(long startNanos) {
+        return node.view().isIncomplete() || System.nanoTime() - startNanos >= STATE_NANOS;
+    }
+
+    private IllegalStateException lacksEntries() {
+        return new IllegalStateException(
+                node.view().isIncomplete()
+                        ? "the agent lacks entries; " + IncompleteTrouble.REMEDY
+                        : "the agent has yet to get the swarm's entries; check its seeds, and retry once it is ready");
     }
 
     private boolean isCurrent() {
@@ -196,12 +214,13 @@ final class ProgramThread {
     }
 
     private <T extends @Nullable Object> T await(Future<T> result) throws InterruptedException, ExecutionException {
+        long startNanos = System.nanoTime();
         while (true) {
             try {
                 return result.get(POLL_NANOS, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                if (awaitsEntries && result.cancel(false)) {
-                    throw new IllegalStateException(INCOMPLETE, e);
+                if (awaitsEntries && isOverdue(startNanos) && result.cancel(false)) {
+                    throw lacksEntries();
                 }
             }
         }

@@ -55,7 +55,8 @@ public interface Context {
 
     /**
      * Returns this agent's copy of a value. Returns null if there is none, or if it is too large to store inline. While
-     * an embedded agent lacks entries that did not fit, this waits in a callback, and throws in an action.
+     * an embedded agent is new, or lacks entries that did not fit, this waits. In an action it then throws: after 30 s
+     * at a new agent, and otherwise at once.
      */
     @Nullable
     String get(Scope scope, String key);

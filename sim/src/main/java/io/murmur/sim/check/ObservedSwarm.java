@@ -55,6 +55,11 @@ public interface ObservedSwarm {
         return isReady(agent);
     }
 
+    /** Returns whether an agent would answer a read from its entries, ready or not. */
+    default boolean answers(int agent) {
+        return isReady(agent);
+    }
+
     /** Returns whether an agent is running. Returns false for index -1. */
     boolean running(int agent);
 

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Invariant 9: an agent that turns ready has every key that all its ready peers had when it started, and still have.
  *
- * <p>Exempt are an agent that is alone, one that may have matched another starting agent, and one that stopped waiting
+ * <p>An unready agent is asked too. Unless its disk is from a run in which it was synchronised, it must not answer
+ * without those keys.
+ *
+ * <p>Of ready agents, exempt are one that is alone, one that may have matched another starting agent, and one that stopped waiting
  * because a fault kept it from its peers. So is an entry whose version is too far ahead to be accepted.
  */
 public final class ReadinessChecker implements Checker {
@@ -30,6 +33,9 @@ public final class ReadinessChecker implements Checker {
 
     /** The starting agents that a fault has kept from a peer. */
     private final BitSet hindered = new BitSet();
+
+    /** For each agent, how many disks it had lost when it was last seen synchronised; -1 if it never was. */
+    private int[] synchronisedDisks = new int[0];
 
     private @Nullable Object[] processes = new Object[0];
     private @Nullable State[] readyStates = new State[0];
@@ -53,12 +59,19 @@ public final class ReadinessChecker implements Checker {
         boolean isFirst = processes.length != view.capacity();
         if (isFirst) {
             processes = new Object[view.capacity()];
+            synchronisedDisks = new int[view.capacity()];
+            Arrays.setAll(synchronisedDisks, agent -> view.process(agent) == null ? -1 : view.diskLosses(agent));
         }
         starting.removeIf(each -> isOver(view, each));
         List<@Nullable State> before = Arrays.asList(readyStates);
         readyStates = new State[processes.length];
         // any agent may become the peer of one that is checked
-        view.inspect(agent -> readyStates[agent] = view.isReady(agent) ? view.state(agent) : null);
+        view.inspect(agent -> {
+            readyStates[agent] = view.isReady(agent) ? view.state(agent) : null;
+            if (view.running(agent) && view.isSynchronised(agent)) {
+                synchronisedDisks[agent] = view.diskLosses(agent);
+            }
+        });
         for (int agent = 0; agent < processes.length; agent++) {
             Object process = view.process(agent);
             if (process != processes[agent]) {
@@ -82,6 +95,14 @@ public final class ReadinessChecker implements Checker {
             return false;
         }
         if (!view.isReady(each.agent)) {
+            if (view.answers(each.agent)
+                    && !view.isSynchronised(each.agent)
+                    && synchronisedDisks[each.agent] != view.diskLosses(each.agent)) {
+                List<State> ready =
+                        each.before.stream().filter(Objects::nonNull).toList();
+                requireKeys(view, each, state, ready, " is new, and answers without ");
+                return true;
+            }
             if (!view.isUnhindered(each.agent)
                     || roster.any(member -> member.status().live() && !view.isUnhindered(view.indexOf(member)))) {
                 hindered.set(each.agent);
@@ -89,17 +110,20 @@ public final class ReadinessChecker implements Checker {
             // it may turn ready in one group, and leave that in the same round
             return view.isSynchronised(each.agent) || roster.any(member -> isStarting(view, each, member));
         }
-        List<State> peers = statesOfPeers(view, each, roster);
+        requireKeys(view, each, state, statesOfPeers(view, each, roster), " is ready without ");
+        return true;
+    }
+
+    private void requireKeys(ObservedSwarm view, Starting each, State state, List<State> peers, String finding) {
         if (!peers.isEmpty() && view.allHonest()) {
             state.trie().forEachMissing(peers.getFirst().trie(), entry -> {
                 if (state.get(entry.key()) == null
                         && isHeldByAll(entry, peers)
                         && !view.isAhead(each.agent, entry, settings)) {
-                    findings.add(view.round(), "agent " + each.agent + " is ready without " + entry);
+                    findings.add(view.round(), "agent " + each.agent + finding + entry);
                 }
             });
         }
-        return true;
     }
 
     private static boolean isStarting(ObservedSwarm view, Starting each, Member member) {

@@ -145,6 +145,12 @@ public class SwarmView implements ObservedSwarm {
     }
 
     @Override
+    public boolean answers(int agent) {
+        Agent seen = swarm.running(agent) ? swarm.agent(agent) : null;
+        return seen != null && seen.sync().hasState() && !seen.sync().isIncomplete();
+    }
+
+    @Override
     public boolean isIncomplete(int agent) {
         Agent seen = swarm.agent(agent);
         return seen != null && seen.sync().isIncomplete();

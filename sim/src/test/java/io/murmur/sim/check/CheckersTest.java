@@ -54,6 +54,22 @@ class CheckersTest {
         assertEquals(1, turnReady(full, swarm.state()).size());
     }
 
+    @Test
+    void anUnreadyAgentMayAnswerOnlyFromADiskWithWhichItWasSynchronised() {
+        Checker checker = new ReadinessChecker(Settings.lan().gossip());
+        Arrays.fill(swarm.states, swarm.state(swarm.entry("a", 1, "x")));
+        check(checker);
+        swarm.states[2] = swarm.state();
+        swarm.ready[2] = false;
+        swarm.answersUnready[2] = true;
+        for (int losses = 0; losses <= 1; losses++) {
+            swarm.lives[2] = new Object();
+            swarm.diskLosses[2] = losses;
+            check(checker);
+            assertEquals(losses, check(checker).size());
+        }
+    }
+
     private List<Violation> turnReady(State ofPeers, State own) {
         Checker checker = new ReadinessChecker(Settings.lan().gossip());
         Arrays.fill(swarm.states, ofPeers);

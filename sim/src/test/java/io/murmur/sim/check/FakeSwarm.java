@@ -27,6 +27,7 @@ final class FakeSwarm implements ObservedSwarm {
     final @Nullable Object[] lives = {"a", "b", "c"};
     final boolean[] running = {true, true, true};
     final boolean[] ready = {true, true, true};
+    final boolean[] answersUnready = new boolean[AGENTS];
     final int[] sent = new int[AGENTS];
     final int[] payloads = new int[AGENTS];
     final int[] bytesSent = new int[AGENTS];
@@ -91,6 +92,11 @@ final class FakeSwarm implements ObservedSwarm {
     @Override
     public boolean isReady(int agent) {
         return running[agent] && ready[agent];
+    }
+
+    @Override
+    public boolean answers(int agent) {
+        return isReady(agent) || answersUnready[agent];
     }
 
     @Override

@@ -106,6 +106,9 @@ public final class Synchronisation {
 
     private boolean synchronised;
 
+    /** Whether the agent started with the state of an earlier run in which it had its peers' entries. */
+    private boolean hadState;
+
     /** The time of an ephemeral agent's last write, and of its last match with a lasting member; or 0. */
     private long writtenMillis;
 
@@ -201,7 +204,8 @@ public final class Synchronisation {
         // The store of an earlier release has no heardVersion. Without this lower bound, all of the agent's writes
         // would count as offline writes, and a rejoin would publish those that the swarm has deleted.
         heardVersion = Math.max(heardVersion, Version.of(earlier.endMillis(), 0) - 1);
-        state = state == SyncState.NEW && !earlier.periods().isEmpty() ? SyncState.RETURNING : state;
+        hadState = !earlier.periods().isEmpty();
+        state = state == SyncState.NEW && hadState ? SyncState.RETURNING : state;
         interrupt(state);
         check();
     }
@@ -325,7 +329,12 @@ public final class Synchronisation {
         return synchronised;
     }
 
-    /** Returns whether the agent may answer from its entries. */
+    /** Returns whether the agent has ever had its peers' state. Until then, it must not answer from its entries. */
+    public boolean hasState() {
+        return synchronised || hadState;
+    }
+
+    /** Returns whether the agent has had its peers' state since it started, and has refused none of it. */
     public boolean isReady() {
         return synchronised && !isIncomplete();
     }

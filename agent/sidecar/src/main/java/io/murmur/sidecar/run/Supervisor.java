@@ -1,6 +1,7 @@
 package io.murmur.sidecar.run;
 
 import io.murmur.config.Sockets;
+import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.transport.EventLoops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
@@ -19,6 +20,11 @@ import java.util.concurrent.TimeUnit;
 public final class Supervisor {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.run.Supervisor");
 
+    private static final long POLL_MILLIS = 200;
+
+    /** The default of systemd's {@code TimeoutStartSec}. */
+    private static final long STALL_SECONDS = 90;
+
     private final String socket;
 
     private Supervisor(String socket) {
@@ -28,6 +34,20 @@ public final class Supervisor {
     /** Returns the supervisor that {@code NOTIFY_SOCKET} names. Without that variable, notifications are skipped. */
     public static Supervisor of(Map<String, String> environment) {
         return new Supervisor(environment.getOrDefault("NOTIFY_SOCKET", ""));
+    }
+
+    /**
+     * Reports that the agent is serving, once it has the swarm's state. Blocks until then. The start does not time out
+     * while entries arrive.
+     */
+    public void readyWithState(Node node) throws InterruptedException {
+        for (long entries = 0; !node.view().hasState(); Thread.sleep(POLL_MILLIS)) {
+            if (node.view().state().size() > entries) {
+                entries = node.view().state().size();
+                send("EXTEND_TIMEOUT_USEC=" + TimeUnit.SECONDS.toMicros(STALL_SECONDS));
+            }
+        }
+        ready();
     }
 
     /** Reports that the agent is serving. */

@@ -102,7 +102,10 @@ public final class ApiResponse {
         return switch (problem.status()) {
             case 415 -> response.withHeader("Accept-Encoding", "identity");
             case 429 -> response.withHeader("Retry-After", "1");
-            case 503 -> problem.is(ProblemKind.INCOMPLETE) ? response.withHeader("Retry-After", "5") : response;
+            case 503 ->
+                problem.is(ProblemKind.INCOMPLETE)
+                        ? response.withHeader("Retry-After", "5")
+                        : problem.is(ProblemKind.JOINING) ? response.withHeader("Retry-After", "1") : response;
             default -> response;
         };
     }

@@ -141,7 +141,7 @@ public enum ProblemKind {
     JOINING(
             503,
             "The agent has not joined its swarm",
-            "It has no state from the swarm yet. Retry, or use another agent."),
+            "It is [new](../operate/operations.md#a-new-agent), and did not get the swarm's entries within 5 s. The request had no effect. Use another agent, or retry after `Retry-After`."),
     NOT_ADMITTED(
             503,
             "The swarm does not admit the agent",

@@ -215,7 +215,7 @@ public record Route(
                         problems,
                         reads,
                         handler)
-                .problems(ProblemKind.INCOMPLETE);
+                .problems(ProblemKind.INCOMPLETE, ProblemKind.JOINING);
     }
 
     Route handledBy(Handler other) {

@@ -3,11 +3,15 @@ package io.murmur.sidecar.api.http;
 import io.murmur.sidecar.host.node.IncompleteTrouble;
 import io.murmur.sidecar.host.node.Node;
 import io.netty.channel.Channel;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Keeps an agent that lacks entries from answering {@linkplain Route#readsState from its state}. Thread-safe. */
 public final class StateGuard {
+    /** Half of the time that the commands and the clients wait for a response. */
+    private static final Duration STATE_TIMEOUT = Duration.ofSeconds(5);
+
     private final Node node;
     private final Set<Runnable> watchEnds = ConcurrentHashMap.newKeySet();
 
@@ -15,8 +19,22 @@ public final class StateGuard {
         this.node = node;
     }
 
-    /** Throws a 503 problem if the agent lacks entries. */
+    /** Waits for a new agent's first state. Throws a 503 problem if it does not arrive in time. */
+    public static void awaitState(Node node) throws ApiException {
+        try {
+            if (!node.awaitState(STATE_TIMEOUT)) {
+                throw new ApiException(
+                        ProblemKind.JOINING,
+                        "it has yet to get the swarm's entries, so retry or use another agent; `murmur doctor` says why");
+            }
+        } catch (InterruptedException e) {
+            throw ApiException.interrupted();
+        }
+    }
+
+    /** Like {@link #awaitState}, and also throws a 503 problem if entries did not fit. */
     public static void requireComplete(Node node) throws ApiException {
+        awaitState(node);
         if (node.view().isIncomplete()) {
             throw new ApiException(
                     ProblemKind.INCOMPLETE,

@@ -78,12 +78,12 @@ public final class AgentProcess {
             var _ = started.thenAccept(AgentProcess::reload);
         });
         Sidecar sidecar = launch(config, new AgentSource(loader, devKey, Console.install(err, config.log()), enrolled));
-        supervisor.ready();
         try {
             out.println("murmur " + sidecar.node() + apiAddresses(sidecar, config.api()));
         } catch (OutputException e) {
             LOG.log(Logger.Level.WARNING, "cannot write to standard output: {0}", e.getMessage());
         }
+        supervisor.readyWithState(sidecar.node());
         new CountDownLatch(1).await();
     }
 

@@ -65,7 +65,7 @@ public final class DoctorCommand extends ApiCommand {
             if (findings.stream().noneMatch(finding -> finding.contains(": its passport is revoked"))) {
                 findings.addAll(setup.findings());
                 notes.addAll(setup.notes());
-                voters = VoterCheck.of(agent());
+                voters = swarm.isJoining() ? null : VoterCheck.of(agent());
             }
         } catch (Failure failure) {
             if (failure.code() == Failure.MISUSE) {

@@ -44,6 +44,11 @@ record SwarmCheck(
         }
     }
 
+    /** Returns whether the agent may hold requests for its entries, and then refuse them. */
+    boolean isJoining() {
+        return health.lifecycle().equals("joining") && !SetupCheck.hasTrouble(health, Set.of("incomplete"));
+    }
+
     /** Names the first few other members that announce each trouble. */
     List<String> troubledMembers(Client client) {
         return members(client, Stream.of(TroubleTag.values()).filter(tag -> tag != TroubleTag.CAPACITY));
@@ -52,6 +57,9 @@ record SwarmCheck(
     /** Says how much of the capacity is used, and warns of agents that are too small for it. These are not problems. */
     List<String> capacityNotes(Client client) {
         List<String> notes = new ArrayList<>();
+        if (isJoining()) {
+            return notes;
+        }
         CapacityCheck.of(client).ifPresent(capacity -> {
             notes.add(capacity.use());
             capacity.warning().ifPresent(notes::add);
@@ -63,7 +71,10 @@ record SwarmCheck(
     }
 
     private List<String> members(Client client, Stream<TroubleTag> tags) {
-        if (swarm.coverage().agents() <= 1 || paths == null || SetupCheck.hasTrouble(health, Set.of("incomplete"))) {
+        if (swarm.coverage().agents() <= 1
+                || paths == null
+                || isJoining()
+                || SetupCheck.hasTrouble(health, Set.of("incomplete"))) {
             return List.of();
         }
         return tags.flatMap(tag ->

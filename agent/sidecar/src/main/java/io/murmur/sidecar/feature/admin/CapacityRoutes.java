@@ -15,6 +15,7 @@ import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.api.http.StateGuard;
 import io.murmur.sidecar.feature.admin.CapacityDocuments.AmountDocument;
 import io.murmur.sidecar.feature.admin.CapacityDocuments.CapacityChangeDocument;
 import io.murmur.sidecar.feature.admin.CapacityDocuments.CapacityDocument;
@@ -31,7 +32,8 @@ public record CapacityRoutes(Node node, SwarmCapacity capacity) implements Featu
         return List.of(
                 Route.get("/v1/capacity", _ -> show())
                         .summary("Returns the swarm's capacity, and how much of it this agent uses.")
-                        .responds(CapacityDocument.class),
+                        .responds(CapacityDocument.class)
+                        .problems(ProblemKind.JOINING),
                 Route.put("/v1/capacity", this::change)
                         .role(AccessRole.ADMIN)
                         .summary(
@@ -39,10 +41,11 @@ public record CapacityRoutes(Node node, SwarmCapacity capacity) implements Featu
                         .requestBody(CapacityChangeDocument.class)
                         .responds(CapacityDocument.class)
                         .writesEntries()
-                        .problems(ProblemKind.PERMIT));
+                        .problems(ProblemKind.PERMIT, ProblemKind.JOINING));
     }
 
     private ApiResponse show() throws ApiException {
+        StateGuard.awaitState(node);
         AgentCalls.await(capacity.follow()); // a record may have arrived since the last tick
         MemoryBudget budget = node.budget();
         Capacity swarm = budget.swarm();
@@ -66,6 +69,7 @@ public record CapacityRoutes(Node node, SwarmCapacity capacity) implements Featu
     }
 
     private ApiResponse change(ApiRequest request) throws ApiException {
+        StateGuard.awaitState(node);
         Capacity next;
         try {
             next = Json.readStrictly(request.body(), CapacityChangeDocument.class)

@@ -173,7 +173,7 @@ public final class CallRoutes implements Feature {
                 .binaryRequestBody()
                 .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_UNREACHABLE, CALLS)
                 .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING)
-                .problems(IDENTITY, LEAVING, ProblemKind.INCOMPLETE);
+                .problems(IDENTITY, LEAVING, ProblemKind.INCOMPLETE, ProblemKind.JOINING);
     }
 
     private ApiResponse call(ApiRequest request, boolean streams) throws ApiException {

@@ -88,6 +88,7 @@ final class Callees {
 
     /** Returns the candidates that have not been tried. Only a named agent can leave none. May block. */
     Candidates find(CallSpec call, Set<Callee> tried) throws ApiException {
+        StateGuard.awaitState(node);
         if (!call.agent().isEmpty()) {
             agents.remove(call.agent());
             Member member = member(call.agent());
@@ -106,8 +107,7 @@ final class Callees {
                 .collect(Collectors.joining(" and "));
         boolean registered = found.instances(search(call)).stream().anyMatch(each -> each.callPort() == 0);
         String hint = registered ? "; its registered instances take no calls, so connect to their addresses" : "";
-        String scope =
-                found.conclusive() && node.hasJoined() ? "" : " in the part of the swarm that this agent reaches";
+        String scope = found.conclusive() ? "" : " in the part of the swarm that this agent reaches";
         throw new ApiException(
                 ProblemKind.NO_INSTANCE,
                 "no worker serves " + call.service() + (conditions.isEmpty() ? "" : " with " + conditions) + scope

@@ -4,6 +4,7 @@ import io.murmur.sidecar.feature.service.Found;
 import io.murmur.sidecar.feature.service.Search;
 import io.murmur.sidecar.feature.service.Services;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.netty.handler.codec.dns.DnsRecordType;
 import java.net.Inet4Address;
@@ -67,8 +68,9 @@ final class SwarmZone {
 
     /** @param name a fully qualified name, in any case */
     DnsReply find(String name, DnsRecordType type) {
+        boolean awaitsState = node.view().awaitsState();
         DnsReply reply = lookUp(name.toLowerCase(Locale.ROOT), type);
-        return reply.isNegative() && !node.hasJoined() ? DnsReply.UNKNOWN : reply;
+        return awaitsState && reply.isNegative() ? DnsReply.UNKNOWN : reply;
     }
 
     private DnsReply lookUp(String name, DnsRecordType type) {
@@ -82,7 +84,8 @@ final class SwarmZone {
             return addresses(List.of(server), type);
         }
         if (name.endsWith("." + SERVICE)) {
-            return node.view().isIncomplete() ? DnsReply.UNKNOWN : service(head(name, SERVICE), type);
+            View view = node.view();
+            return view.isIncomplete() || !view.hasState() ? DnsReply.UNKNOWN : service(head(name, SERVICE), type);
         }
         if (name.endsWith("." + MEMBER)) {
             return member(head(name, MEMBER), type);

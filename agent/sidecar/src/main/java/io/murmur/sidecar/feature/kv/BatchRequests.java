@@ -59,20 +59,24 @@ final class BatchRequests {
                                 ProblemKind.NOT_FOUND,
                                 ProblemKind.KEY_OWNER,
                                 ProblemKind.RESERVED,
-                                ProblemKind.INCOMPLETE),
+                                ProblemKind.INCOMPLETE,
+                                ProblemKind.JOINING),
                 Route.delete("/v1/entries", this::delete)
                         .summary("Deletes the entries that match `prefix` or `writers`, up to 4,096 per request.")
                         .parameters(SCOPE, WRITERS, PREFIX)
                         .responds(DeletedDocument.class)
                         .writesEntries()
-                        .problems(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.INCOMPLETE));
+                        .problems(
+                                ProblemKind.NOT_FOUND,
+                                ProblemKind.KEY_OWNER,
+                                ProblemKind.INCOMPLETE,
+                                ProblemKind.JOINING));
     }
 
     private ApiResponse write(ApiRequest request) throws ApiException {
-        View view = node.view();
         List<GuardedDraft> drafts = new ArrayList<>();
         for (GuardedDraft change : reader.read(request.body())) {
-            drafts.add(prepare(change, view));
+            drafts.add(prepare(change));
         }
         List<EntryDocument> written =
                 apply(drafts).stream().map(entries::document).toList();
@@ -81,15 +85,17 @@ final class BatchRequests {
     }
 
     /** Treats a change as a request for its key alone would. A key that has ended is erased, but fails the batch. */
-    private GuardedDraft prepare(GuardedDraft change, View view) throws ApiException {
+    private GuardedDraft prepare(GuardedDraft change) throws ApiException {
         EntryDraft draft = change.draft();
         if (!change.condition().equals(Condition.PRESENT)) {
             entries.requireCheckable(change.condition(), draft.scope());
-        } else if (Entries.mayLack(view, draft.scope())) {
-            return new GuardedDraft(draft, Condition.NONE);
-        } else {
-            var _ = entries.eraseEnded(view, draft.key().toArray(), draft.scope());
+            return change;
         }
+        View view = entries.awaitView(draft.scope());
+        if (Entries.mayLack(view, draft.scope())) {
+            return new GuardedDraft(draft, Condition.NONE);
+        }
+        var _ = entries.eraseEnded(view, draft.key().toArray(), draft.scope());
         return change;
     }
 
@@ -112,7 +118,7 @@ final class BatchRequests {
             throw ApiException.badRequest("a non-empty prefix or writers is required");
         }
         List<Entry> found = new ArrayList<>();
-        View view = node.view();
+        View view = entries.awaitView(scope);
         view.of(scope).forEach(scope, entry -> {
             if (found.size() <= DELETED_MAX
                     && prefixes.matches(entry.keyBytes())

@@ -90,7 +90,7 @@ public final class Entries {
         return awaitEntry(startPut(key, value, scope, lifetime, condition));
     }
 
-    /** Starts a write. Blocks only if the value {@link #isLarge}. */
+    /** Starts a write. Blocks only if it {@link #mayBlock}. */
     CompletableFuture<Outcome> startPut(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition)
             throws ApiException {
         requireKeySize(key);
@@ -106,7 +106,11 @@ public final class Entries {
         return node.writes().write(draft, condition);
     }
 
-    boolean isLarge(byte[] value) {
+    boolean mayBlock(byte[] value) {
+        return isLarge(value) || !node.view().hasState();
+    }
+
+    private boolean isLarge(byte[] value) {
         return value.length > limits.valueBytesMax();
     }
 
@@ -157,6 +161,14 @@ public final class Entries {
         }
     }
 
+    /** Returns the view in which a deletion looks for its keys, once a new agent has them. */
+    View awaitView(Scope scope) throws ApiException {
+        if (scope != Scope.AGENT) {
+            StateGuard.awaitState(node);
+        }
+        return node.view();
+    }
+
     /** Returns whether the agent may lack entries of a scope, so that a deletion cannot ask whether its key exists. */
     static boolean mayLack(View view, Scope scope) {
         return view.isIncomplete() && scope != Scope.AGENT;
@@ -166,7 +178,7 @@ public final class Entries {
     public Entry delete(byte[] key, Scope scope, Condition condition) throws ApiException {
         requireKeySize(key);
         requireCheckable(condition, scope);
-        View view = node.view();
+        View view = awaitView(scope);
         if (!mayLack(view, scope)) {
             if (condition.equals(Condition.NONE) && eraseEnded(view, key, scope)) {
                 throw new ApiException(Problem.notFound("the key had ended; its stored value is now deleted"));

@@ -45,7 +45,7 @@ record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
             public @Nullable PendingResponse start(ApiRequest request) throws ApiException {
                 boolean blocks = Replication.of(request).copies > 1
                         || request.text(Parameter.WRITERS) != null
-                        || entries.isLarge(request.body());
+                        || entries.mayBlock(request.body());
                 return blocks
                         ? null
                         : entries.respond(

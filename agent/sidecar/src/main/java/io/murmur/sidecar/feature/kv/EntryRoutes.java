@@ -82,13 +82,19 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys, Applicat
                                 IF_NONE_MATCH)
                         .responds(EntryDocument.class)
                         .writesEntries()
-                        .problems(NOT_FOUND, KEY_OWNER, RESERVED, ProblemKind.NO_APPLICATION, ProblemKind.INCOMPLETE),
+                        .problems(
+                                NOT_FOUND,
+                                KEY_OWNER,
+                                RESERVED,
+                                ProblemKind.NO_APPLICATION,
+                                ProblemKind.INCOMPLETE,
+                                ProblemKind.JOINING),
                 Route.delete("/v1/entries/{key}", keyed::delete)
                         .summary("Deletes an entry.")
                         .parameters(SCOPE, WRITERS, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
                         .responds(EntryDocument.class)
                         .writesEntries()
-                        .problems(NOT_FOUND, KEY_OWNER, RESERVED, ProblemKind.INCOMPLETE));
+                        .problems(NOT_FOUND, KEY_OWNER, RESERVED, ProblemKind.INCOMPLETE, ProblemKind.JOINING));
     }
 
     private List<Route> proofRoutes() {

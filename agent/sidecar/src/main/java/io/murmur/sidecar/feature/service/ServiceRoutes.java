@@ -104,7 +104,7 @@ public final class ServiceRoutes implements Feature {
                         .summary("Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`.")
                         .parameters(SERVICE, TagRoutes.WHERE, GROUP, WITHIN)
                         .respondsWithListOf(TargetDocument.class)
-                        .problems(ProblemKind.JOINING, ProblemKind.PARTIAL));
+                        .problems(ProblemKind.PARTIAL));
     }
 
     private ApiResponse list(ApiRequest request) throws ApiException {
@@ -154,10 +154,6 @@ public final class ServiceRoutes implements Feature {
     }
 
     private ApiResponse targets(ApiRequest request) throws ApiException {
-        if (!node.hasJoined()) {
-            // Prometheus keeps its targets after an error, but would drop them all for an empty list.
-            throw new ApiException(ProblemKind.JOINING, "no seed has responded to this agent yet");
-        }
         List<String> names = request.all(SERVICE);
         List<TargetDocument> all = new ArrayList<>();
         for (String name : names.isEmpty() ? List.of(Services.AGENTS) : names) {

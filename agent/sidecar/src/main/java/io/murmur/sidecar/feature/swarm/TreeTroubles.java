@@ -42,7 +42,7 @@ public final class TreeTroubles implements Feature {
         } else {
             troubles.raise(Trouble.LOST, describe(tree.lost()));
         }
-        boolean detached = node.hasJoined() && (tree.memberships().isEmpty() || tree.cutOff());
+        boolean detached = view.hasState() && (tree.memberships().isEmpty() || tree.cutOff());
         ticks = detached ? Math.min(ticks + 1, TICKS_MIN) : 0;
         if (ticks == TICKS_MIN) {
             troubles.raise(Trouble.TREE, describe(tree));

@@ -51,6 +51,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The thread-safe facade of a running agent. Commands run on the agent's event loop and return futures. */
 public final class Node implements AutoCloseable {
+    private static final long STATE_POLL_MILLIS = 20;
+
     private volatile Config config;
     private final EventLoop loop;
     private final Store store;
@@ -224,9 +226,15 @@ public final class Node implements AutoCloseable {
         return store.owner().publicKey();
     }
 
-    /** Returns whether the agent has ever joined its swarm. Until then, a missing key proves nothing. */
-    public boolean hasJoined() {
-        return seeds.joined();
+    /** Blocks while the agent {@linkplain View#awaitsState awaits its first state}. Returns false after the timeout. */
+    public boolean awaitState(Duration timeout) throws InterruptedException {
+        for (long left = timeout.toMillis(); view().awaitsState(); left -= STATE_POLL_MILLIS) {
+            if (left <= 0) {
+                return false;
+            }
+            Thread.sleep(STATE_POLL_MILLIS);
+        }
+        return true;
     }
 
     public Config config() {

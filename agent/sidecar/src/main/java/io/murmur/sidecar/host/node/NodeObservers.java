@@ -57,8 +57,6 @@ record NodeObservers(
         all.add(new TopologyTrouble(troubles, config.hierarchical()));
         all.add(identity);
         all.add(address);
-        all.add(seeds);
-
         return Observer.of(all);
     }
 }

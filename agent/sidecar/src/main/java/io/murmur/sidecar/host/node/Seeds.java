@@ -1,8 +1,6 @@
 package io.murmur.sidecar.host.node;
 
 import io.murmur.config.HostPort;
-import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.os.transport.Addresses;
@@ -17,30 +15,16 @@ import java.util.Set;
  * The addresses through which the agent finds its swarm: the configured seeds, whose names are resolved periodically,
  * and peers saved by the previous run. Only one thread at a time may resolve them.
  */
-final class Seeds implements Observer {
+final class Seeds {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.node.Seeds");
 
     private volatile List<HostPort> configured;
     private final List<Address> remembered;
     private final Set<HostPort> missing = new HashSet<>();
-    private volatile boolean joined;
 
     Seeds(List<HostPort> configured, List<Address> remembered) {
         this.configured = configured;
         this.remembered = remembered;
-        this.joined = !remembered.isEmpty();
-    }
-
-    @Override
-    public void event(Event event) {
-        if (event instanceof Event.LifecycleChanged(Lifecycle lifecycle) && lifecycle == Lifecycle.READY) {
-            joined = true;
-        }
-    }
-
-    /** Returns whether the agent has joined its swarm, in this run or in the one it restored. Thread-safe. */
-    boolean joined() {
-        return joined;
     }
 
     /** Replaces the configured seeds. Thread-safe. */

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param tree the agent's view of the group tree, or null in a flat swarm
  * @param flatAgents the evidence that the swarm has both flat agents and a tree, or null
  * @param indexed null if the agent has never had a part of a value that merges
+ * @param hasState whether the agent has ever had its peers' state, in this run or in the one that it restored
  * @param synchronised whether the agent has had its peers' state at least once since it started
  * @param complete whether it has its peers' entries now, as far as it can know
  * @param awaitsValues whether it is still fetching the large values of the entries that it synchronised with
@@ -61,6 +62,7 @@ public record View(
         @Nullable TreeView tree,
         @Nullable FlatEvidence flatAgents,
         @Nullable Parts indexed,
+        boolean hasState,
         boolean synchronised,
         boolean complete,
         boolean awaitsValues,
@@ -82,6 +84,7 @@ public record View(
                 tree,
                 flatAgentsOf(agent),
                 agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
+                agent.sync().hasState(),
                 agent.sync().isSynchronised(),
                 agent.sync().isComplete(),
                 agent.awaitsValues(),
@@ -131,14 +134,19 @@ public record View(
         return history.refused();
     }
 
+    /** Returns whether the agent has yet to get its first state. An incomplete one is not about to. */
+    public boolean awaitsState() {
+        return !hasState && !isIncomplete();
+    }
+
     /** Returns whether the agent has found its swarm, which has deferred its join. */
     public boolean isWaiting() {
         return lifecycle == Lifecycle.JOINING && tree != null && tree.waiting();
     }
 
-    /** Returns whether a member of the previous run is not in the roster yet, not even as dead. */
+    /** Returns whether the agent has found no member yet, or one of its previous run is not even listed as dead. */
     public boolean awaitsMembers() {
-        return awaited.stream().anyMatch(member -> roster.find(member.id()) == null);
+        return lifecycle == Lifecycle.JOINING || awaited.stream().anyMatch(member -> roster.find(member.id()) == null);
     }
 
     /** Returns true only if both views have the same {@link #savedState}. Heartbeats alone do not change that. */

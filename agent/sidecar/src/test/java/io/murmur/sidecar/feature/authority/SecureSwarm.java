@@ -134,7 +134,7 @@ final class SecureSwarm extends TestSwarm {
         Node node = agent(name).node();
         return node.troubles().reason(Trouble.ADMISSION).isEmpty()
                 && node.view().lifecycle() == Lifecycle.READY
-                && (name.equals("issuer") || node.hasJoined());
+                && (name.equals("issuer") || node.view().hasState());
     }
 
     /** Replaces {@code authority.key} with {@code next.key}. */

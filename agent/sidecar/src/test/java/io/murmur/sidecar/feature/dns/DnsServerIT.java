@@ -17,10 +17,8 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -298,22 +296,6 @@ class DnsServerIT {
         assertEquals(1, query("murmur", NS).answers());
         assertEquals(1, query("ns.murmur", A).answers());
         assertEquals(REFUSED, queryOverTcp("murmur", AXFR).code());
-    }
-
-    @Test
-    void anAgentThatHasNotJoinedFailsInsteadOfDenyingAName() throws Exception {
-        try (DatagramSocket silent = new DatagramSocket(0, server.getAddress());
-                TestSwarm other = new TestSwarm()) {
-            Sidecar joining = other.start(
-                    "{agent: {join: ['127.0.0.1:%d']}, dns: {bind: '127.0.0.1:0'}}".formatted(silent.getLocalPort()));
-            byte[] response =
-                    exchange(Objects.requireNonNull(joining.dns()).bound(), question("web.service.murmur", A));
-            URI targets = URI.create("http://127.0.0.1:%d/v1/targets"
-                    .formatted(Objects.requireNonNull(joining.api()).bound().getPort()));
-
-            assertEquals(SERVFAIL, header(response, response.length).code());
-            assertEquals(503, ((HttpURLConnection) targets.toURL().openConnection()).getResponseCode());
-        }
     }
 
     // --- a real resolver --------------------------------------------------------------------------------------------

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class IncompleteIT {
     /** Each route must match this or {@link #SERVED}. */
-    private static final String REJECTED = "GET /v1/(entries|proofs|signed-proofs|convergence|watch|events|services"
+    static final String REJECTED = "GET /v1/(entries|proofs|signed-proofs|convergence|watch|events|services"
             + "|targets|choose|census/watch|authority/former)(/.*)?|GET /v1/count/.*"
             + "|\\w+ /v1/(sets|maps|maxima|minima|counters|questions|questions-watch|decisions|voters|epoch|censuses"
             + "|post-quantum/attestation)(/.*)?|\\w+ /v1/aggregates(/\\{aggregate}(/watch)?)?";

@@ -44,6 +44,7 @@ class CutOffWatchTest {
                 null,
                 true,
                 true,
+                true,
                 false,
                 MissingValues.NONE,
                 History.NONE);
