@@ -12,5 +12,5 @@ tree: {groupMax: 64, groupMin: 16, report: 800ms, vanished: 8s, orphan: 15s, nea
   bandwidth: 4MiB, payloadsMax: 500, datagramsMax: 1000, copies: 5, resend: 250ms}
 limits: {key: 400B, value: 8KiB, entries: 10000, state: 8MiB, contents: 4MiB, heap: 128MiB}
 caches: {verified: 2048, decoded: 1024, peers: 128, proofs: 128}
-store: {interval: 100ms, sync: always, whenFailed: refuse, eraseAfter: 1h}
+store: {interval: 100ms, sync: interval, whenFailed: refuse, eraseAfter: 1h}
 ledger: {shards: 2, shardSize: 2MiB, electionTimeout: 1s, deadline: 10s, replaceAfter: 5s, snapshotEntries: 10}

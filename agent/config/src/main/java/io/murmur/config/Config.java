@@ -48,7 +48,6 @@ public record Config(
             Check.that(
                     security.delegation.isEmpty(),
                     "an ephemeral agent cannot be an issuer: remove security.delegation");
-            Check.that(store.sync == Sync.INTERVAL, "an ephemeral agent saves nothing: remove store.sync");
             // Not an error, because the image and the packages set a directory.
             store = new Store("", store.interval, store.sync, store.whenFailed, store.eraseAfter);
         }
@@ -108,7 +107,7 @@ public record Config(
                     10),
             ServiceConfig.DEFAULT,
             DnsConfig.DEFAULT,
-            new Store("", ConfigDuration.parse("200ms"), Sync.INTERVAL, WhenFailed.ACCEPT, ConfigDuration.parse("24h")),
+            new Store("", ConfigDuration.parse("200ms"), Sync.ALWAYS, WhenFailed.ACCEPT, ConfigDuration.parse("24h")),
             LedgerConfig.DEFAULT,
             new Log(LogFormat.PLAIN, LogLevel.INFO),
             EventConfig.DEFAULT,
@@ -425,7 +424,6 @@ public record Config(
             implements Section {
         public Store {
             Check.that(interval.nanos() >= 10_000_000, "interval must be at least 10ms");
-            Check.that(sync == Sync.INTERVAL || !dataDir.isEmpty(), "sync: always needs a dataDir");
             Check.that(eraseAfter.nanos() >= 120_000_000_000L, "eraseAfter must be at least 2m");
         }
     }
@@ -434,13 +432,13 @@ public record Config(
     public enum Sync {
         /** Once it is applied in memory; it is saved at the next interval. */
         INTERVAL,
-        /** Once it is on the agent's disk. */
+        /** Once it is on the disk of this agent or, if that fails or the agent is ephemeral, of a lasting peer. */
         ALWAYS
     }
 
     /** How writes are handled while the disk is failing. */
     public enum WhenFailed {
-        /** Writes are accepted, and saved when the disk recovers. */
+        /** Writes are applied, and saved by a peer or when the disk recovers. */
         ACCEPT,
         /** Writes are rejected. */
         REFUSE

@@ -113,9 +113,9 @@ final class LoopDriver implements ProgramHost {
         callbacks.cancel(timer);
     }
 
-    /** Waits until all writes are as durable as {@code store.sync} demands. Returns false if the disk fails. */
+    /** Waits until all writes are as durable as {@code store.sync} demands. Returns false if they are not saved. */
     boolean sync() {
-        return node.durability().synced(true).exceptionally(_ -> false).join();
+        return node.synced().exceptionally(_ -> false).join();
     }
 
     private static <T extends @Nullable Object> T await(CompletableFuture<T> result) {

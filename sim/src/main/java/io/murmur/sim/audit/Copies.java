@@ -31,6 +31,9 @@ final class Copies {
     /** The agents that have ever had it. */
     final BitSet reached = new BitSet();
 
+    /** The agents that have ever saved it to their disk. */
+    final BitSet synced = new BitSet();
+
     final BitSet savedBy = new BitSet();
 
     /** The agents that have replaced it with a newer entry, on their present disk. */

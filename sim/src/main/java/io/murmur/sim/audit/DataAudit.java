@@ -65,6 +65,7 @@ public final class DataAudit {
         this.swarm = swarm;
         this.clients = clients;
         this.removals = removals;
+        swarm.trackSaves();
         log = new EntryLog(swarm, clients, scenario.faults().stream().anyMatch(Fault.Clock.class::isInstance));
         absences = new Absences(scenario, swarm);
         revivals = new Revivals(scenario, swarm, absences);
@@ -72,7 +73,7 @@ public final class DataAudit {
         processes = new Processes(scenario, swarm);
         largeValues = new ValueLog(swarm, processes);
         readiness = new ReadyValuesCheck(swarm, processes, largeValues);
-        handovers = new HandoverCheck(swarm, processes);
+        handovers = new HandoverCheck(swarm, processes, log);
     }
 
     /** Records a round, after which these agents are live and honest. */
@@ -92,14 +93,28 @@ public final class DataAudit {
         largeValues.update(log.fresh());
         readiness.check();
         if (swarm.allHonest()) {
+            removals.confirmed().forEach(this::checkSaved);
             processes.justLeft().forEach(leaver -> handovers.onLeft(leaver, removals.takeAtRisk(leaver)));
             processes.justLeft().forEach(this::checkHandover);
+        }
+    }
+
+    /** A writer has just been told that its write is saved. */
+    private void checkSaved(long number) {
+        Copies value = log.find(clients.all().get((int) number).entry());
+        if (value == null || !isWorthKeeping(value)) {
+            return;
+        }
+        ValueLog.Value bytes = value.value;
+        if (!log.wasSaved(value, index -> bytes == null || bytes.wasEverAt(index))) {
+            judge(value, null, "an acknowledged write is saved", "is on no disk");
         }
     }
 
     private void checkHandover(int leaver) {
         List<Copies> writes = log.all().stream()
                 .filter(each -> each.holders.get(leaver) && isWorthKeeping(each))
+                .filter(each -> each.author == leaver || !Swarm.isEphemeral(agent(leaver))) // it confirms nothing
                 .toList();
         handovers.check(leaver, writes);
     }

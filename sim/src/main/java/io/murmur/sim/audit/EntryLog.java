@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class EntryLog {
     private final Set<Entry> expiryRecords = new HashSet<>();
     private final Set<Entry> expiryTombstones = new HashSet<>();
     private final @Nullable State[] states;
+    private final @Nullable State[] disks;
     private final int[] diskLosses;
     private final List<Copies> fresh = new ArrayList<>();
     private final List<Drop> drops = new ArrayList<>();
@@ -50,6 +52,7 @@ final class EntryLog {
         this.swarm = swarm;
         this.clients = clients;
         this.states = new State[swarm.capacity()];
+        this.disks = new State[swarm.capacity()];
         this.diskLosses = new int[swarm.capacity()];
     }
 
@@ -73,6 +76,7 @@ final class EntryLog {
             if (agent != null && agent.state() != states[index]) {
                 compare(index, agent.state());
             }
+            compareDisk(index);
             for (Entry saved : removals.saved(index)) {
                 Copies copies = entries.get(saved);
                 if (copies != null) {
@@ -93,6 +97,32 @@ final class EntryLog {
                 copies.replacedBy.clear(index);
             }
         }
+    }
+
+    private void compareDisk(int index) {
+        State now = swarm.savedState(index);
+        if (now != null) {
+            State before = Objects.requireNonNullElseGet(disks[index], () -> State.empty(now.limits()));
+            disks[index] = now;
+            before.trie().forEachMissing(now.trie(), entry -> {
+                Copies copies = entries.get(entry);
+                if (copies != null) {
+                    copies.synced.set(index);
+                }
+            });
+        }
+    }
+
+    /** Returns whether one of some agents has ever saved an entry, or a later one for its key. */
+    boolean wasSaved(Copies of, IntPredicate by) {
+        return versions(of)
+                .anyMatch(each ->
+                        !of.entry.supersedes(each.entry) && each.synced.stream().anyMatch(by));
+    }
+
+    @Nullable
+    Copies find(Entry entry) {
+        return entries.get(entry);
     }
 
     private void compare(int index, State now) {

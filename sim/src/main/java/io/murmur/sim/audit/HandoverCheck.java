@@ -25,13 +25,15 @@ final class HandoverCheck {
 
     private final Swarm swarm;
     private final Processes processes;
+    private final EntryLog log;
     private final Map<String, Violation> violations = new TreeMap<>();
 
     private final Map<Integer, Report> reports = new TreeMap<>();
 
     private record Report(long round, List<Entry> atRisk) {}
 
-    HandoverCheck(Swarm swarm, Processes processes) {
+    HandoverCheck(Swarm swarm, Processes processes, EntryLog log) {
+        this.log = log;
         this.swarm = swarm;
         this.processes = processes;
     }
@@ -70,6 +72,9 @@ final class HandoverCheck {
         if (write.entry.isTombstone() && processes.present().noneMatch(peer -> hasOlderValue(peer, write.entry))) {
             return true; // it has nothing left to delete
         }
+        if (write.author == leaver && write.write != null) {
+            return log.wasSaved(write, peer -> peer != leaver);
+        }
         return processes.present().anyMatch(write.holders::get)
                 || goneSince(leaver).anyMatch(write.reached::get);
     }
@@ -104,7 +109,7 @@ final class HandoverCheck {
         processes
                 .staying()
                 .filter(peer -> processes.wasReadyBefore(peer, began) && swarm.shareKey(leaver, peer))
-                .filter(peer -> hasRoom(peer, write))
+                .filter(peer -> !Swarm.isEphemeral(agent(peer)) && !swarm.isDiskFull(peer) && hasRoom(peer, write))
                 .findFirst()
                 .ifPresent(peer -> add(
                         "a handover succeeds",

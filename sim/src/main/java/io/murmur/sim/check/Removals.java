@@ -1,5 +1,6 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.handover.Confirmed;
 import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
@@ -18,6 +19,7 @@ public final class Removals {
     private final Map<Integer, List<Entry>> saved = new HashMap<>();
 
     private final Map<Integer, List<Entry>> atRisk = new HashMap<>();
+    private final List<Long> confirmed = new ArrayList<>();
 
     /** The values that clients wrote with a lifetime, by key. */
     private final Map<Hash, List<Expiring>> expiring = new HashMap<>();
@@ -45,7 +47,18 @@ public final class Removals {
             add(saved, agent, reconciled.discarded());
         } else if (event instanceof HandedOver report) {
             report(agent, report);
+        } else if (event instanceof Confirmed result && result.copies() > 0) {
+            confirm(result.number());
         }
+    }
+
+    private synchronized void confirm(long write) {
+        confirmed.add(write);
+    }
+
+    /** Returns the numbers of the writes that agents have called saved. */
+    public synchronized List<Long> confirmed() {
+        return confirmed.stream().sorted().toList();
     }
 
     private synchronized void report(int agent, HandedOver report) {
@@ -74,5 +87,6 @@ public final class Removals {
     public synchronized void clear() {
         tombstones.clear();
         saved.clear();
+        confirmed.clear();
     }
 }

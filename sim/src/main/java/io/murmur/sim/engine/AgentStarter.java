@@ -99,7 +99,7 @@ final class AgentStarter {
         for (Shard shard : shards) {
             stores.put(shard.index(), disks.wrap(ElectionStore.FORGETFUL, shard));
             Signer signer = content -> seals.seal(population.id(shard.current()), content);
-            shard.equip(tools.forShard(seals.copy()), signer);
+            shard.equip(tools.forShard(seals.copy()), signer, disks);
         }
     }
 
@@ -159,12 +159,8 @@ final class AgentStarter {
         return Objects.requireNonNull(stores.get(shard.index()));
     }
 
-    void restoreDisk(int index, Disks.Saved copy) {
-        disks.restore(index, copy);
-    }
-
-    int diskLosses(int index) {
-        return disks.losses(index);
+    Disks disks() {
+        return disks;
     }
 
     /** Fills or frees an agent's disk. */

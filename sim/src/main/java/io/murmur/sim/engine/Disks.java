@@ -9,20 +9,24 @@ import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.AwaitedMembers;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.sync.History;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates full disks. While its disk is full an agent cannot persist a vote, and a restart restores the state from
- * when the disk filled up. Changes only between intervals.
+ * Simulates disks. While its disk is full an agent can save nothing, and a restart restores the state from when the disk
+ * filled up. If saves are tracked, a kill also loses the entries since the last one. Only {@link #save} runs during an
+ * interval.
  */
 final class Disks {
     /** As in the sidecar's store. */
@@ -36,6 +40,12 @@ final class Disks {
 
     /** How often each agent has restarted with less than it had when it stopped. */
     private final Map<Integer, Integer> losses = new HashMap<>();
+
+    /** Each agent's last save. Empty unless saves are tracked. */
+    private @Nullable Entries[] last = new Entries[0];
+
+    /** What an agent saves some time after it has changed. The rest of a disk is saved at once. */
+    record Entries(State state, History history, long lastVersion) {}
 
     /**
      * The contents of a disk.
@@ -73,6 +83,20 @@ final class Disks {
                     agent.dead());
         }
 
+        Saved with(Entries saved) {
+            return new Saved(
+                    saved.state,
+                    saved.history,
+                    incarnation,
+                    saved.lastVersion,
+                    elections,
+                    group,
+                    term,
+                    tree,
+                    peers,
+                    dead);
+        }
+
         /** Returns an empty disk, with only what an agent needs to keep its identity. */
         Saved erased(State initial) {
             return new Saved(
@@ -103,22 +127,54 @@ final class Disks {
         }
     }
 
-    /** The checkpointed state: the full disks and the stale ones. */
-    record Content(Map<Integer, Saved> full, Map<Integer, Saved> stale, Map<Integer, Integer> losses) {}
+    /** The checkpointed state: the full disks, the stale ones and the last saves. */
+    record Content(
+            Map<Integer, Saved> full,
+            Map<Integer, Saved> stale,
+            Map<Integer, Integer> losses,
+            @Nullable Entries[] last) {}
 
     Content content() {
-        return new Content(full, stale, losses);
+        return new Content(full, stale, losses, last);
     }
 
     void restore(Content content) {
         full.putAll(content.full);
         stale.putAll(content.stale);
         losses.putAll(content.losses);
+        last = content.last;
+    }
+
+    void track(int agents) {
+        last = Arrays.copyOf(last, agents);
+    }
+
+    boolean isTracking() {
+        return last.length > 0;
+    }
+
+    boolean isFull(int index) {
+        return !full.isEmpty() && full.containsKey(index);
+    }
+
+    /** Saves an agent's entries, and returns false if its disk is full. */
+    boolean save(int index, Agent agent) {
+        if (isTracking() && !isFull(index)) {
+            last[index] = new Entries(agent.state(), agent.sync().history(), agent.lastVersion());
+        }
+        return !isFull(index);
+    }
+
+    /** Returns the entries of an agent's last save, or null if there was none. */
+    @Nullable
+    State savedState(int index) {
+        Entries saved = isTracking() ? last[index] : null;
+        return saved == null ? null : saved.state;
     }
 
     /** Fills an agent's disk, unless it is already full. */
     void fill(int index, Agent agent) {
-        full.putIfAbsent(index, Saved.of(agent));
+        full.putIfAbsent(index, current(index, agent));
     }
 
     /** Frees a disk. A running agent persists its state immediately; a stopped agent's disk stays stale. */
@@ -135,13 +191,20 @@ final class Disks {
     }
 
     /** Returns what a stopped agent finds on its disk when it restarts. */
-    Saved saved(int index, Agent last) {
+    Saved saved(int index, Agent stopped) {
         Saved old = full.containsKey(index) ? full.get(index) : stale.remove(index);
-        if (old == null) {
-            return Saved.of(last);
+        Saved found = old == null ? current(index, stopped) : old;
+        if (old != null || !found.state.equals(stopped.state())) {
+            losses.merge(index, 1, Integer::sum);
         }
-        losses.merge(index, 1, Integer::sum);
-        return old;
+        return found;
+    }
+
+    /** Returns what a working disk contains now. An agent that has left has saved everything. */
+    private Saved current(int index, Agent agent) {
+        Entries saved = isTracking() ? last[index] : null;
+        boolean complete = saved == null || agent.lifecycle() == Lifecycle.LEFT || saved.state.equals(agent.state());
+        return complete ? Saved.of(agent) : Saved.of(agent).with(Objects.requireNonNull(saved));
     }
 
     /** Replaces a stopped agent's disk. A full one stays full. */
@@ -200,7 +263,7 @@ final class Disks {
             }
 
             private boolean writable() {
-                return full.isEmpty() || !full.containsKey(shard.current());
+                return !isFull(shard.current());
             }
         };
     }

@@ -8,6 +8,7 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
+import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Tracer;
 import io.murmur.protocol.merkle.Hash;
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class Shard implements ShardPrograms.Shard {
     /** The maximum datagram size, as at a deployed agent with the default MTU. */
     static final int DATAGRAM_BYTES_MAX = DatagramLayout.DATAGRAM_BYTES;
+
+    /** The kind of the timer that ends a save, and the time that it takes. */
+    private static final int SAVED = 125;
+
+    private static final long SAVE_NANOS = 2_000_000;
 
     private static final int GENERATION_SHIFT = 24;
     private static final int LOCAL_MASK = (1 << GENERATION_SHIFT) - 1;
@@ -66,6 +72,7 @@ final class Shard implements ShardPrograms.Shard {
     private @Nullable Clocks clocks;
     private @Nullable KeyRings rings;
     private @Nullable Signer signer;
+    private @Nullable Disks disks;
     /** Null until an agent in this shard is paused. */
     private @Nullable PausedAgents pausedAgents;
     /** Null unless agents have limited CPU. */
@@ -210,8 +217,9 @@ final class Shard implements ShardPrograms.Shard {
         worker = next;
     }
 
-    /** Sets what the shard's agents share: a toolkit, and a signer that signs for the current agent. */
-    void equip(Toolkit toolkit, Signer each) {
+    /** Sets what the shard's agents share: a toolkit, a signer that signs for the current agent, and the disks. */
+    void equip(Toolkit toolkit, Signer each, Disks all) {
+        disks = all;
         tools = toolkit;
         signer = each;
     }
@@ -356,6 +364,9 @@ final class Shard implements ShardPrograms.Shard {
             counters.timer(first + local, token, now);
             if (programs != null && ShardPrograms.owns(token)) {
                 programs.fire(local, now, token);
+            } else if (Timer.kind(token) == SAVED) {
+                boolean saved = Objects.requireNonNull(disks).save(current(), agent);
+                agent.confirmations(now).onSaved(Timer.turn(token), saved);
             } else {
                 agent.fire(now, token);
                 settleProgram();
@@ -639,6 +650,15 @@ final class Shard implements ShardPrograms.Shard {
     @Override
     public long lagNanos() {
         return lagNanos;
+    }
+
+    @Override
+    public boolean save(long token) {
+        boolean hasDisk = !Swarm.isEphemeral(currentAgent());
+        if (hasDisk) {
+            schedule(SAVE_NANOS, Timer.token(SAVED, token));
+        }
+        return hasDisk;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.Obstacles;
@@ -41,6 +42,8 @@ public final class Swarm implements AutoCloseable {
 
     /** How long a leaving agent may take to hand over: the sidecar's default for {@code api.drain}. */
     public static final long DRAIN_NANOS = 60_000_000_000L;
+
+    private static final long SAVE_NANOS = 1_000_000_000L;
 
     private final Plan plan;
     private final Population population;
@@ -364,6 +367,35 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
+    public boolean isDiskFull(int index) {
+        return starter.disks().isFull(index);
+    }
+
+    /** From now on, a killed agent loses what it has not saved. It saves when its kernel asks, and once a second. */
+    public void trackSaves() {
+        if (!starter.disks().isTracking()) {
+            starter.disks().track(capacity());
+            IntStream.range(0, capacity()).forEach(this::save);
+        }
+    }
+
+    private void save(int index) {
+        Agent agent = agent(index);
+        if (agent != null && running(index) && !paused(index) && !isEphemeral(agent)) {
+            starter.disks().save(index, agent);
+        }
+    }
+
+    /** Returns whether an agent is a job, which has no disk. */
+    public static boolean isEphemeral(Agent agent) {
+        return agent.roster().isEphemeral(agent.id());
+    }
+
+    /** Returns the entries on an agent's disk, or null unless it has one and saves are tracked. */
+    public @Nullable State savedState(int index) {
+        return starter.disks().savedState(index);
+    }
+
     /** Copies every agent's disk. */
     public Backup backUp() {
         Backup backup = new Backup();
@@ -380,13 +412,13 @@ public final class Swarm implements AutoCloseable {
     public void restore(int index, Backup backup) {
         Disks.Saved copy = backup.disks.get(index);
         if (copy != null) {
-            starter.restoreDisk(index, copy);
+            starter.disks().restore(index, copy);
         }
     }
 
     /** Returns a number that grows whenever an agent restarts with an empty or outdated disk. */
     public int diskLosses(int index) {
-        return starter.diskLosses(index);
+        return starter.disks().losses(index);
     }
 
     /** Delivers a datagram that no agent sent. With pair keys it fails authentication instead. */
@@ -432,6 +464,7 @@ public final class Swarm implements AutoCloseable {
         Agent before = shard.agent(localIndex(index));
         Disks.Saved disk = before == null ? null : starter.disk(index, before, kept);
         shard.install(localIndex(index), starter.next(shard, index, disk));
+        save(index);
         if (!kept) {
             shard.contents().clear(index);
         }
@@ -477,6 +510,9 @@ public final class Swarm implements AutoCloseable {
 
     /** Advances simulated time by one gossip interval. */
     public void advance() {
+        if (starter.disks().isTracking() && rounds() % Math.ceilDiv(SAVE_NANOS, intervalNanos()) == 0) {
+            IntStream.range(0, capacity()).forEach(this::save);
+        }
         timing.advance();
     }
 

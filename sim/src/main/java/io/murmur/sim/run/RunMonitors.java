@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import io.murmur.protocol.handover.Confirmed;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Tracer;
@@ -86,6 +87,10 @@ record RunMonitors(
             return new EventSink() {
                 @Override
                 public void observe(int agent, long nowNanos, Event event) {
+                    if (event instanceof Confirmed) {
+                        removals.observe(agent, event);
+                        return;
+                    }
                     spread.observe(agent, nowNanos, event);
                     deaths.observe(agent, nowNanos, event);
                     signals.observe(agent, nowNanos, event);

@@ -6,6 +6,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.handover.Confirmations;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
@@ -52,6 +53,7 @@ final class WorkloadDriver {
     private final FloodDriver flood;
     private final Removals removals;
     private final boolean waitsForRoom;
+    private final boolean awaitsSaves;
     private final ClientLog clients = new ClientLog();
     private final List<String> keys = new ArrayList<>();
     private final Map<Hash, Entry> newest = new LinkedHashMap<>();
@@ -68,6 +70,7 @@ final class WorkloadDriver {
         this.removals = removals;
         this.workload = scenario.workload();
         this.waitsForRoom = scenario.expectations().noWriteLost();
+        this.awaitsSaves = scenario.expectations().dataIsSafe();
         this.swarm = swarm;
         this.tracker = tracker;
         this.choice = new SeededChoice(swarm, PURPOSE);
@@ -156,6 +159,13 @@ final class WorkloadDriver {
                 return !waitsForRoom;
             }
             case Outcome.Written(Entry entry) -> {
+                if (awaitsSaves) {
+                    int number = clients.all().size();
+                    swarm.command(
+                            write.writer,
+                            writer -> writer.confirmations(swarm.nowNanos())
+                                    .confirm(number, List.of(entry), 1, Confirmations.TIMEOUT_NANOS));
+                }
                 clients.acknowledged(entry, write.writer, write.lifetime, agent.wallMillis());
                 if (write.lifetime.expires()) {
                     removals.expiresFrom(

@@ -3,8 +3,6 @@ package io.murmur.protocol.agent;
 import io.murmur.protocol.gossip.CopyMessage;
 import io.murmur.protocol.gossip.FullRepair;
 import io.murmur.protocol.gossip.StableState;
-import io.murmur.protocol.handover.Handover;
-import io.murmur.protocol.handover.HandoverResponder;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
@@ -95,12 +93,10 @@ final class DatagramHandler {
         switch (datagram.kind(index)) {
             case DatagramLayout.SAME -> {
                 agent.gossip().onSame(datagram.number(index), reply, datagram);
-                onCompared(agent, datagram.number(index), true, datagram);
                 compareRosters(agent, datagram, reply);
             }
             case DatagramLayout.DIFFERS -> {
                 agent.gossip().onDiffers(datagram.number(index), reply, datagram);
-                onCompared(agent, datagram.number(index), false, datagram);
                 compareRosters(agent, datagram, reply);
             }
             case DatagramLayout.OFFER -> agent.gossip().onOffer(index, datagram, reply);
@@ -175,20 +171,10 @@ final class DatagramHandler {
 
     private static boolean onHandover(
             Agent agent, @Nullable HandoverMessage message, DatagramReader datagram, Reply reply) {
-        Handover handover = agent.handover();
-        if (message instanceof HandoverMessage.Request request) {
-            HandoverResponder.respond(agent.gossip(), request, reply);
-        } else if (message instanceof HandoverMessage.Response response && handover != null) {
-            handover.onResponse(response, datagram);
+        if (message != null) {
+            agent.confirmations().receive(message, datagram, reply);
         }
         return message != null;
-    }
-
-    private static void onCompared(Agent agent, int exchange, boolean same, DatagramReader datagram) {
-        Handover handover = agent.handover();
-        if (handover != null) {
-            handover.onCompared(exchange, same, datagram);
-        }
     }
 
     private static void compareDigests(Agent agent, int index, DatagramReader datagram, Reply reply) {

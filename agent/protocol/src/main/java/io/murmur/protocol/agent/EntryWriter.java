@@ -7,6 +7,7 @@ import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.gossip.Gossip;
+import io.murmur.protocol.handover.Confirmations;
 import io.murmur.protocol.host.ClockSkew;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
@@ -40,6 +41,9 @@ final class EntryWriter {
     private final Gossip gossip;
     private final Deletions deletions;
     private final Extension extension;
+    /** Null unless the agent is ephemeral. */
+    private final @Nullable Confirmations job;
+
     private State home;
     /** The furthest that the time in use, its own or its peers', has been ahead of input time since it was last confirmed. */
     private long highestOffsetNanos;
@@ -49,7 +53,13 @@ final class EntryWriter {
     private @Nullable AwaitedCorrections awaited;
 
     EntryWriter(
-            MutableContext local, Settings settings, Signer signer, Gossip gossip, Deletions deletions, State home) {
+            MutableContext local,
+            Settings settings,
+            Signer signer,
+            Gossip gossip,
+            Deletions deletions,
+            State home,
+            @Nullable Confirmations job) {
         this.local = local;
         this.settings = settings;
         this.signer = signer;
@@ -57,6 +67,7 @@ final class EntryWriter {
         this.deletions = deletions;
         this.extension = gossip.extension();
         this.home = home;
+        this.job = job;
     }
 
     /** Returns the entries of {@link Scope#AGENT}. */
@@ -178,6 +189,9 @@ final class EntryWriter {
             applyUnreplicated(sealed);
         } else {
             gossip.wrote(sealed);
+            if (job != null) {
+                job.onWritten(sealed);
+            }
         }
     }
 

@@ -19,7 +19,7 @@ public record HandedOver(List<Entry> atRisk, Obstacle obstacle) implements Event
         /** The peers left at the same time, before they had this agent's last writes. */
         PEERS_LEFT,
         UNREACHABLE,
-        /** A peer had no room. */
+        /** A peer had no room, or could not save. */
         FULL,
         /** A peer was still responding. */
         DEADLINE

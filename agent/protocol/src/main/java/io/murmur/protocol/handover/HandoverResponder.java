@@ -4,8 +4,10 @@ import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.Repair;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.HandoverMessage.Answer;
 import io.murmur.protocol.wire.HandoverMessage.Item;
 import io.murmur.protocol.wire.HandoverMessage.Request;
@@ -13,19 +15,58 @@ import io.murmur.protocol.wire.HandoverMessage.Response;
 import io.murmur.protocol.wire.HandoverMessage.Single;
 import io.murmur.protocol.wire.HandoverMessage.Subtree;
 import io.murmur.protocol.wire.Message;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
-/** Reports to a peer which of its entries and values this agent has, and requests the others. */
-public final class HandoverResponder {
-    private HandoverResponder() {}
+/** Reports to a peer which of its entries and values this agent has saved, and requests those that it lacks. */
+final class HandoverResponder {
+    /** Beyond this, a hanging disk leaves requests without a response. */
+    private static final int UNSAVED_MAX = 1_024;
 
-    public static void respond(Gossip gossip, Request request, Reply reply) {
+    private final Gossip gossip;
+    private final ArrayDeque<Unsaved> unsaved = new ArrayDeque<>();
+
+    /** A response that waits for a save. */
+    private record Unsaved(long token, Address to, Scope reach, Response response) {}
+
+    HandoverResponder(Gossip gossip) {
+        this.gossip = gossip;
+    }
+
+    /** @param save starts a save and returns its token, or 0 if the agent has no disk */
+    void respond(Request request, Reply reply, LongSupplier save) {
         List<Answer> answers = new ArrayList<>();
-        if (!gossip.local().lifecycle().leaving()) {
+        if (!gossip.local().lifecycle().leaving() && request.items().stream().noneMatch(this::needsLasting)) {
             request.items().forEach(item -> answers.add(answer(gossip, item, reply)));
         }
-        reply.add(new Response(request.number(), answers).wrap());
+        Response response = new Response(request.number(), answers);
+        long token = answers.contains(Answer.STORED) ? save.getAsLong() : 0;
+        if (token == 0) {
+            reply.add(response.wrap());
+        } else if (unsaved.size() < UNSAVED_MAX) {
+            unsaved.add(new Unsaved(token, reply.to(), reply.reach(), response));
+        }
+    }
+
+    private boolean needsLasting(Item item) {
+        long path = switch (item) {
+            case Subtree subtree -> subtree.path();
+            case Single single -> single.entry().key();
+        };
+        return Recipients.needsLasting(gossip, Scope.SWARM.covers(path) ? Scope.SWARM : Scope.GROUP);
+    }
+
+    /** Sends the responses that have waited for the saves up to a token. */
+    void onSaved(long token, boolean saved) {
+        while (!unsaved.isEmpty() && unsaved.element().token <= token) {
+            Unsaved next = unsaved.remove();
+            if (!saved) {
+                next.response.answers().replaceAll(_ -> Answer.REFUSED);
+            }
+            gossip.local().send(next.to, next.response.wrap(), next.reach);
+        }
     }
 
     private static Answer answer(Gossip gossip, Item item, Reply reply) {

@@ -3,19 +3,20 @@ package io.murmur.protocol.handover;
 import io.murmur.protocol.deletion.LeaveMarker;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.Gossip;
-import io.murmur.protocol.handover.Recipients.Recipient;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Children;
 import io.murmur.protocol.wire.HandoverMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A part of what an agent had when it began to leave, which a peer has yet to confirm. */
+/** A part of an agent's state that a peer should save. */
 sealed interface Holding {
     Scope scope();
 
@@ -23,13 +24,14 @@ sealed interface Holding {
 
     void forEach(Consumer<Entry> action);
 
-    /** The peers that have refused it. */
-    List<Recipient> refusers();
+    default boolean hasValue() {
+        return this instanceof Single single && single.withValue;
+    }
 
     /** The entries below a node of the trie. */
-    record Subtree(Trie<Entry> trie, Scope scope, int depth, long path, List<Recipient> refusers) implements Holding {
-        Subtree(Trie<Entry> trie, Scope scope, int depth, long path) {
-            this(trie, scope, depth, path, new ArrayList<>(0));
+    record Subtree(Trie<Entry> trie, Scope scope, int depth, long path) implements Holding {
+        static Subtree of(State state, Scope scope) {
+            return new Subtree(state.trie(), scope, 1, scope.half());
         }
 
         @Override
@@ -62,9 +64,9 @@ sealed interface Holding {
     }
 
     /** One entry, with or without its large value. */
-    record Single(Entry entry, boolean withValue, List<Recipient> refusers) implements Holding {
-        Single(Entry entry, boolean withValue) {
-            this(entry, withValue, new ArrayList<>(0));
+    record Single(Entry entry, boolean withValue) implements Holding {
+        static Single of(Entry entry) {
+            return new Single(entry, entry.kind() == Kind.REFERENCE);
         }
 
         @Override

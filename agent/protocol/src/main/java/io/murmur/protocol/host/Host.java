@@ -34,6 +34,14 @@ public interface Host {
         return 0;
     }
 
+    /**
+     * Starts to save the state as it is after this input, with its large values. The host later reports the result with
+     * the token, which also stands for all earlier ones. Returns false, and reports nothing, if it has no disk.
+     */
+    default boolean save(long token) {
+        return false;
+    }
+
     /** Returns the content with this hash, or null if it is not stored. The host stores large values. */
     default @Nullable Bytes content(Hash content) {
         return null;

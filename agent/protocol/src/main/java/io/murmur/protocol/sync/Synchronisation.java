@@ -109,10 +109,8 @@ public final class Synchronisation {
     /** Whether the agent started with the state of an earlier run in which it had its peers' entries. */
     private boolean hadState;
 
-    /** The time of an ephemeral agent's last write, and of its last match with a lasting member; or 0. */
-    private long writtenMillis;
-
-    private long lastingMillis;
+    /** Whether this ephemeral agent has ever matched a lasting member. */
+    private boolean metLasting;
 
     /** What an agent learns while it is not current. */
     private static final class Returning {
@@ -301,27 +299,12 @@ public final class Synchronisation {
     /** Returns whether this agent is ephemeral, and its writes are safe only at agents that are not. */
     public boolean reliesOnLasting() {
         return local.self().ephemeral()
-                && (lastingMillis > 0
-                        || extension.hasOtherGroups()
-                        || local.roster().any(member -> !member.ephemeral()));
+                && (metLasting || extension.hasOtherGroups() || local.roster().any(member -> !member.ephemeral()));
     }
 
-    /** Returns the time before which the agent's writes have reached a peer that can keep them. */
-    public long confirmedMillis() {
-        return reliesOnLasting() ? lastingMillis : sharedMillis();
-    }
-
-    /** Handles a write of this agent. */
-    public void onWritten(long version) {
-        writtenMillis = local.self().ephemeral() ? Version.millis(version) : 0;
-    }
-
-    /**
-     * Returns whether the next exchange should be with a lasting member. An ephemeral peer may lack the state too, or
-     * stop before it has passed this agent's writes on.
-     */
+    /** Returns whether the next exchange should be with a lasting member. An ephemeral peer may lack the state too. */
     public boolean prefersLasting() {
-        return local.roster().isMixed() && (!synchronised || (writtenMillis > 0 && writtenMillis >= lastingMillis));
+        return local.roster().isMixed() && !synchronised;
     }
 
     /** Returns whether the agent has had its peers' state at least once since it started. */
@@ -507,7 +490,7 @@ public final class Synchronisation {
         if (local.self().ephemeral()
                 && local.roster().isLive(peer)
                 && !local.roster().isEphemeral(peer)) {
-            lastingMillis = Math.max(lastingMillis, millis);
+            metLasting = true;
         }
         onlyLasting =
                 local.peers() == local.roster().ephemeral() && !local.self().ephemeral() && !extension.hasOtherGroups();

@@ -90,6 +90,12 @@ public final class DatagramLayout {
         return u64(bytes, offset + SENDER_AT);
     }
 
+    /** Returns the first byte of a well-formed datagram's first message if that is an Extension, and otherwise 0. */
+    public static int extensionFamily(byte[] bytes, int offset, int length) {
+        int at = HEADER_BYTES + 1 + Short.BYTES;
+        return length > at && bytes[offset + HEADER_BYTES] == EXTENSION ? bytes[offset + at] & 0xFF : 0;
+    }
+
     /** Returns whether a message of this kind requires the sender's root in the header. */
     static boolean needsRoot(int kind) {
         return switch (kind) {

@@ -215,13 +215,7 @@ class MissingValuesTest {
         Swarm many = Swarm.of(12, Settings.lan(), 2);
         Entry entry = many.putLarge(0, "model", (1 << 20) + 1);
 
-        int[] copies = {0};
-        for (int poll = 0; poll < 50 && copies[0] < 3; poll++) {
-            many.act(0, agent -> copies[0] = agent.replicas(many.nowNanos(), entry, 3));
-            many.run(100 * MILLI);
-        }
-
-        assertEquals(3, copies[0]);
+        assertEquals(3, many.confirm(0, entry, 3, 5 * SECOND).copies());
         assertEquals(
                 3, IntStream.range(0, 12).filter(i -> many.stores(i, entry)).count());
     }

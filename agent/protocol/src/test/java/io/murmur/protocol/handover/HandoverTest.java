@@ -11,10 +11,9 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.testing.Datagram;
+import io.murmur.protocol.testing.RecordingHost.Disk;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -220,10 +219,7 @@ class HandoverTest {
         }
         swarm.run(15 * SECOND);
         Entry entry = put(swarm, job, "key");
-        for (int i = 0; i < 4; i++) {
-            swarm.run(SECOND / 2);
-            swarm.act(job, agent -> assertEquals(1, agent.replicas(swarm.nowNanos(), entry, 2)));
-        }
+        assertEquals(1, swarm.confirm(job, entry, 2, 2 * SECOND).copies());
 
         leave(swarm, job);
 
@@ -276,39 +272,35 @@ class HandoverTest {
     }
 
     @Example
-    void peersOfTheLastReleaseConfirmWithoutKnowingTheHandover() {
-        Swarm swarm = Swarm.of(3, Settings.lan(), 1);
-        swarm.rewriting((_, _, bytes) -> withoutHandover(bytes));
-        swarm.network().latency(10 * MILLI, 10 * MILLI);
-        List<Entry> entries = new ArrayList<>(List.of(swarm.putLarge(0, "prompt", 300_000)));
-        swarm.run(50 * MILLI);
-        IntStream.range(0, 300).forEach(i -> entries.add(put(swarm, 0, "key/" + i)));
+    void aPeerWhoseDiskFailsConfirmsNothing() {
+        Swarm swarm = Swarm.of(2, Settings.lan(), 1);
+        swarm.host(1).disk(new Disk(MILLI, false));
+        Entry entry = put(swarm, 0, "key");
+        swarm.run(SECOND);
 
         leave(swarm, 0);
-        for (int i = 0; i < 2_000 && swarm.agent(0).lifecycle() != Lifecycle.LEFT; i++) {
-            put(swarm, 1, "stream/" + i);
-            swarm.run(5 * MILLI);
-        }
 
-        assertNothingAtRisk(swarm, 1);
-        assertTrue(entries.stream().allMatch(entry -> swarm.stores(1, entry) || swarm.stores(2, entry)));
+        assertTrue(stopWithin(swarm, SECOND, 0));
+        assertEquals(List.of(new HandedOver(List.of(entry), Obstacle.FULL)), reports(swarm));
     }
 
-    private static Bytes withoutHandover(Bytes bytes) {
-        Datagram sent = Datagram.decoded(bytes);
-        Message unknown = new Message.Extension(Bytes.of(new byte[] {(byte) 250}));
-        List<Message> messages = sent.messages().stream()
-                .map(message -> message instanceof Message.Extension ? unknown : message)
-                .toList();
-        return new Datagram(
-                        sent.sender(),
-                        sent.group(),
-                        sent.reach(),
-                        sent.roster(),
-                        sent.watermark(),
-                        sent.root(),
-                        messages)
-                .encoded();
+    @Property(tries = 8)
+    void aJobReportsWhatItHasNotDeliveredAlthoughItKeepsReceiving(@ForAll long seed) {
+        Swarm swarm = Swarm.of(1, Settings.lan(), seed);
+        int job = swarm.joinEphemeral(0);
+        swarm.run(5 * SECOND);
+        swarm.rewriting((from, _, bytes) -> from == job && bytes.length() > 500 ? Bytes.NONE : bytes);
+        Entry entry = ((Outcome.Written) swarm.put(job, "key", new byte[7_000])).entry();
+        for (int i = 0; i < 25; i++) {
+            put(swarm, 0, "stream");
+            swarm.run(SECOND / 5);
+        }
+        swarm.network().only((_, _) -> false);
+
+        leave(swarm, job);
+
+        assertTrue(stopWithin(swarm, DRAIN_NANOS + SECOND, job));
+        assertEquals(List.of(new HandedOver(List.of(entry), Obstacle.UNREACHABLE)), reports(swarm));
     }
 
     @Example

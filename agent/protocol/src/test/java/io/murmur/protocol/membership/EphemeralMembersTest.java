@@ -121,12 +121,7 @@ class EphemeralMembersTest {
     void itIsNoReplicaBesideLastingMembers() {
         job();
         Entry entry = ((Outcome.Written) swarm.put(0, "order", "17")).entry();
-        int[] replicas = {0};
-        for (int i = 0; i < 10; i++) {
-            swarm.run(SECOND / 2);
-            swarm.act(0, agent -> replicas[0] = agent.replicas(swarm.nowNanos(), entry, 4));
-        }
-        assertEquals(3, replicas[0]);
+        assertEquals(3, swarm.confirm(0, entry, 4, 5 * SECOND).copies());
     }
 
     @Test

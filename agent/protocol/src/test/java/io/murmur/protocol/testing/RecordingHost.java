@@ -29,6 +29,8 @@ public final class RecordingHost implements Host {
     private final DatagramWriter writer = new DatagramWriter();
     private final DatagramReader reader = new DatagramReader(Tools.decoder(new Hasher()));
     private final byte[] buffer;
+    private final List<Long> saves = new ArrayList<>();
+    private @Nullable Disk disk;
     private final List<Sent> sent = new ArrayList<>();
     private final List<Alarm> alarms = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
@@ -181,6 +183,32 @@ public final class RecordingHost implements Host {
     /** Limits the total size of the large values from other agents. */
     public void limitContents(long bytes) {
         contentBytesMax = bytes;
+    }
+
+    /** Gives the agent a disk, or changes it. */
+    public void disk(Disk next) {
+        disk = next;
+    }
+
+    /** A disk, on which each save takes this long. */
+    public record Disk(long latencyNanos, boolean works) {}
+
+    @Nullable
+    Disk disk() {
+        return disk;
+    }
+
+    @Override
+    public boolean save(long token) {
+        if (disk != null) {
+            saves.add(token);
+        }
+        return disk != null;
+    }
+
+    /** Returns the tokens of the saves that were requested since the last call. */
+    List<Long> takeSaves() {
+        return taken(saves);
     }
 
     /** Stores a large value. */

@@ -5,6 +5,7 @@ import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.handover.Confirmed;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.MutableContext;
@@ -27,6 +28,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -57,6 +59,8 @@ public final class Swarm {
     private final PriorityQueue<Occurrence> queue =
             new PriorityQueue<>(Comparator.comparingLong(Occurrence::atNanos).thenComparingLong(Occurrence::order));
     private final Map<Integer, Long> clocks = new HashMap<>();
+    private final Map<Integer, State> disks = new HashMap<>();
+    private long confirmations;
     private boolean timestamps;
     private boolean provesSenders;
     private Rewrite rewrite = (_, _, bytes) -> bytes;
@@ -339,6 +343,16 @@ public final class Swarm {
         for (RecordingHost.Alarm alarm : node.host.takeAlarms()) {
             occur(alarm.delayNanos(), index, agent -> agent.fire(nowNanos, alarm.token()));
         }
+        for (long token : node.host.takeSaves()) {
+            RecordingHost.Disk disk = Objects.requireNonNull(node.host.disk());
+            State state = node.agent.state();
+            occur(disk.latencyNanos(), index, agent -> {
+                if (disk.works()) {
+                    disks.put(index, state);
+                }
+                agent.confirmations(nowNanos).onSaved(token, disk.works());
+            });
+        }
         for (RecordingHost.Sent sent : node.host.takeSent()) {
             history.sent(nowNanos, index, sent);
             Integer to = indexByAddress.get(sent.to());
@@ -432,6 +446,30 @@ public final class Swarm {
     public boolean stores(int index, Entry entry) {
         return entry.equals(agent(index).state().get(entry.key()))
                 && (entry.kind() != Kind.REFERENCE || host(index).content(entry.reference()) != null);
+    }
+
+    /** Returns whether an agent's disk has an entry or a later one. Only the saves that its kernel requests reach it. */
+    public boolean hasSaved(int index, Entry entry) {
+        Entry saved = disks.getOrDefault(index, emptyState()).get(entry.key());
+        return saved != null && !entry.supersedes(saved);
+    }
+
+    /** Advances time until an agent's wait for saved copies of an entry has ended. */
+    public Confirmed confirm(int index, Entry entry, int copies, long withinNanos) {
+        long number = ++confirmations;
+        int[] seen = {history.observations().size()};
+        act(index, agent -> agent.confirmations(nowNanos).confirm(number, List.of(entry), copies, withinNanos));
+        Confirmed[] result = new Confirmed[1];
+        BooleanSupplier ended = () -> {
+            for (List<History.Observation> all = history.observations(); seen[0] < all.size(); seen[0]++) {
+                if (all.get(seen[0]).event() instanceof Confirmed each && each.number() == number) {
+                    result[0] = each;
+                }
+            }
+            return result[0] != null;
+        };
+        until(ended, withinNanos + SECOND);
+        return Objects.requireNonNull(result[0], "the wait has outlasted its timeout");
     }
 
     public Outcome delete(int index, String key) {

@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.host.node.Durability;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.NotPersistedException;
 import io.murmur.sidecar.host.write.Condition;
@@ -34,6 +35,12 @@ public final class AgentCalls {
     /** Waits up to five seconds for a result from the agent, and maps a failure or timeout to a problem. */
     public static <T extends @Nullable Object> T await(CompletableFuture<T> future) throws ApiException {
         return await(future, TIMEOUT_SECONDS);
+    }
+
+    /** Likewise waits for a write of this many bytes, for longer than the agent waits for its save. */
+    public static <T extends @Nullable Object> T awaitWrite(CompletableFuture<T> future, long bytes)
+            throws ApiException {
+        return await(future, Durability.timeout(bytes).toSeconds() + 2);
     }
 
     public static <T extends @Nullable Object> T await(CompletableFuture<T> future, long seconds) throws ApiException {

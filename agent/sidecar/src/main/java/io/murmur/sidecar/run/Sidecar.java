@@ -310,7 +310,7 @@ public final class Sidecar implements AutoCloseable {
      * Finishes the running calls, leaves the swarm, hands over what only this agent has, and stops.
      *
      * @param onWaiting runs if the handover delays the stop
-     * @return false if writes are lost that a peer should have taken
+     * @return false if the last save has failed, or writes are lost that a peer should have taken
      */
     public boolean leave(Runnable onWaiting) {
         return leave(onWaiting, !node.config().store().dataDir().isEmpty());
@@ -338,7 +338,7 @@ public final class Sidecar implements AutoCloseable {
                 .exceptionally(_ -> UnconfirmedWrites.reportUnknown(node))
                 .join();
         close();
-        return returns || !unconfirmed;
+        return !node.hasLostWrites() && (returns || !unconfirmed);
     }
 
     /** Stops without notifying the other members. */

@@ -74,7 +74,7 @@ final class UnconfirmedWrites {
         return switch (obstacle) {
             case NONE, PEERS_LEFT -> "its peers have left too";
             case UNREACHABLE -> "its peers are dead or unreachable";
-            case FULL -> "its peers have no room";
+            case FULL -> "its peers have no room, or cannot save";
             case DEADLINE -> "the transfer did not finish in time";
         };
     }

@@ -93,9 +93,7 @@ class MemberCommandsIT {
 
     @Test
     void doctorReportsALostGroupAndACutOnce() {
-        responses.put(
-                "GET /v1/health",
-                "{'lifecycle':'ready','troubles':[{'trouble':'lost'},{'trouble':'tree'}]}");
+        responses.put("GET /v1/health", "{'lifecycle':'ready','troubles':[{'trouble':'lost'},{'trouble':'tree'}]}");
         responses.put(
                 "GET /v1/swarm",
                 "{'deadMembers':[],'cutOff':true,'lostGroups':[{'group':'g'}],'waitsFor':[],%s}".formatted(PARTIAL));

@@ -185,8 +185,8 @@ public enum ProblemKind {
             "The agent has reached the swarm's capacity, its configured limits or its memory limit."),
     NOT_SAVED(
             507,
-            "The agent's disk is failing",
-            "The agent cannot write to its disk. With `store.sync: always` the write stays in effect, but a crash may lose it.");
+            "The write is not saved",
+            "Neither the agent's disk nor a lasting peer has saved the write. Unless the detail says that it was rejected, it stays in effect, but a crash may lose it.");
 
     /** The kinds that any route can return: the request is unreadable or not permitted, or the agent failed. */
     static final Set<ProblemKind> COMMON = Set.copyOf(EnumSet.of(

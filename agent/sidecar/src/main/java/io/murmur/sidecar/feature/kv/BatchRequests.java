@@ -101,7 +101,7 @@ final class BatchRequests {
 
     private List<Entry> apply(List<GuardedDraft> drafts) throws ApiException {
         AgentCalls.requireAdmitted(node);
-        return switch (AgentCalls.await(node.writes().write(drafts))) {
+        return switch (AgentCalls.awaitWrite(node.writes().write(drafts), ChangeReader.BYTES_MAX)) {
             case BatchOutcome.Written(List<Entry> applied) -> applied;
             case BatchOutcome.Rejected(WriteRejection reason, int draft) ->
                 throw new ApiException(

@@ -86,7 +86,8 @@ public record DiscardedRoutes(Node node, DiscardedStore store, DiscardedWatch wa
         }
         watch.updateHealth();
         int failed = (int) values.stream().filter(store::contains).count();
-        return AgentCalls.await(node.durability().synced(new DiscardedResultDocument(values.size() - failed, failed)));
+        AgentCalls.await(node.synced());
+        return new DiscardedResultDocument(values.size() - failed, failed);
     }
 
     /** Only one base of a counter counts, so an old one could replace the additions made since its deletion. */

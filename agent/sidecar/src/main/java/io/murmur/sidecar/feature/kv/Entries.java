@@ -87,7 +87,7 @@ public final class Entries {
 
     public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition)
             throws ApiException {
-        return awaitEntry(startPut(key, value, scope, lifetime, condition));
+        return awaitEntry(startPut(key, value, scope, lifetime, condition), value.length);
     }
 
     /** Starts a write. Blocks only if it {@link #mayBlock}. */
@@ -186,7 +186,7 @@ public final class Entries {
             get(view, key, scope);
         }
         AgentCalls.requireAdmitted(node);
-        return awaitEntry(node.writes().delete(key, scope, condition));
+        return awaitEntry(node.writes().delete(key, scope, condition), 0);
     }
 
     /** Deletes the value of a key that has ended, which disks and proofs still have. Returns whether there was one. */
@@ -197,7 +197,7 @@ public final class Entries {
         }
         AgentCalls.requireAdmitted(node);
         try {
-            var _ = awaitEntry(node.writes().delete(key, scope, held -> held == null));
+            var _ = awaitEntry(node.writes().delete(key, scope, held -> held == null), 0);
             return true;
         } catch (ApiException e) {
             if (e.problem().is(ProblemKind.PRECONDITION)) {
@@ -341,8 +341,8 @@ public final class Entries {
         }
     }
 
-    Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
-        return written(AgentCalls.await(writing));
+    Entry awaitEntry(CompletableFuture<Outcome> writing, int bytes) throws ApiException {
+        return written(AgentCalls.awaitWrite(writing, bytes));
     }
 
     private Entry written(Outcome outcome) throws ApiException {

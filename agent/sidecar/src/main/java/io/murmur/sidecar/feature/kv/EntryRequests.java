@@ -37,7 +37,7 @@ record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
             @Override
             public ApiResponse handle(ApiRequest request) throws ApiException {
                 Replication replication = Replication.of(request);
-                Entry written = entries.awaitEntry(startPut(request));
+                Entry written = entries.awaitEntry(startPut(request), request.body().length);
                 return awaitCopies(written, replication, response(written));
             }
 

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.merging;
 
-import io.murmur.config.Config;
 import io.murmur.crdt.MergingValues;
 import io.murmur.crdt.ValueChange;
 import io.murmur.crdt.ValueWriter;
@@ -170,8 +169,8 @@ public final class CounterRoutes implements Feature {
         Duration within = request.duration(Parameter.WITHIN);
         AddedDocument added = add(name, addition.amount(), addition.id(), firstNanos(request, addition));
         try {
-            if (node.config().store().sync() == Config.Sync.ALWAYS) {
-                AgentCalls.await(node.flush());
+            if (node.durability().waits()) {
+                AgentCalls.await(node.synced());
             } else {
                 accepted.incrementAndGet();
             }

@@ -132,11 +132,13 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
                 default -> List.of();
             };
             int bytes = puts.stream().mapToInt(put -> put.value().length()).sum();
-            ChangeOutcome outcome = AgentCalls.await(node.write(
-                    key,
-                    Math.max(1, puts.size()),
-                    bytes,
-                    (agent, now) -> MergingValues.of(agent).apply(agent, now, change)));
+            ChangeOutcome outcome = AgentCalls.awaitWrite(
+                    node.write(
+                            key,
+                            Math.max(1, puts.size()),
+                            bytes,
+                            (agent, now) -> MergingValues.of(agent).apply(agent, now, change)),
+                    bytes);
             List<Entry> written = entriesOf(change, outcome);
             result = MergingOutcome.APPLIED;
             return written;

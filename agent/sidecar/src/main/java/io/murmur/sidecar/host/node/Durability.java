@@ -4,65 +4,103 @@ import io.murmur.config.Config;
 import io.murmur.config.Config.Sync;
 import io.murmur.config.Config.WhenFailed;
 import io.murmur.crdt.ChangeOutcome;
+import io.murmur.crdt.part.Part;
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.BatchOutcome;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.handover.Confirmations;
+import io.murmur.protocol.handover.Confirmed;
+import io.murmur.protocol.handover.HandedOver.Obstacle;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.sidecar.host.store.Store;
-import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the configured durability: whether a write is synced before it is acknowledged, and whether writes are
- * rejected while the disk fails.
+ * Makes writers wait for the save that {@code store.sync} demands, and rejects them as {@code store.whenFailed} does.
+ * The kernel's {@link Confirmations} decides when a write is saved.
  */
 public final class Durability {
-    /** Shorter than a client's timeout, so that the client learns that the disk is the cause. */
-    private static final long TIMEOUT_SECONDS = 4;
+    /** A write gets another second for this many bytes, which a peer may have to fetch over a slow link. */
+    private static final long BYTES_PER_SECOND = 100_000;
 
-    private final Config.Store settings;
+    private final Config config;
     private final Store store;
     private final Troubles troubles;
+    private final Saves saves;
 
-    Durability(Config.Store settings, Store store, Troubles troubles) {
-        this.settings = settings;
+    Durability(Config config, Store store, Troubles troubles, Saves saves) {
+        this.config = config;
         this.store = store;
         this.troubles = troubles;
+        this.saves = saves;
+    }
+
+    /** Returns the longest time for which a write of this many bytes waits for its save. */
+    public static Duration timeout(long bytes) {
+        return Duration.ofNanos(Confirmations.TIMEOUT_NANOS).plusSeconds(bytes / BYTES_PER_SECOND);
     }
 
     /** Returns the reason for rejecting writes, or null if they are accepted. */
     public @Nullable NotPersistedException rejection() {
         String reason = troubles.reason(Trouble.STORE);
-        boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
+        boolean fails = config.store().whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
         return fails ? new NotPersistedException("The write was rejected. " + reason) : null;
     }
 
-    /** Completes with a write's outcome, after a sync if the configuration requires one. */
-    <T> CompletableFuture<T> acknowledge(T outcome) {
-        boolean written = outcome instanceof Outcome.Written
-                || outcome instanceof BatchOutcome.Written
-                || outcome instanceof ChangeOutcome.Written
-                || outcome instanceof ChangeOutcome.Unchanged; // the part that it relies on may not be on disk yet
-        return written ? synced(outcome) : CompletableFuture.completedFuture(outcome);
+    /** Returns whether writes wait for a save. A lasting agent without a data directory has nothing to wait for. */
+    public boolean waits() {
+        return config.store().sync() == Sync.ALWAYS
+                && (config.ephemeral() || !config.store().dataDir().isEmpty());
     }
 
-    /** Completes with an outcome once everything written so far is as durable as the configuration requires. */
-    public <T> CompletableFuture<T> synced(T outcome) {
-        if (settings.sync() != Sync.ALWAYS) {
+    /** Completes with a write's outcome once that may be acknowledged. Runs on the event loop, right after the write. */
+    <T> CompletableFuture<T> acknowledge(T outcome, Agent agent, long nowNanos) {
+        List<Entry> entries = switch (outcome) {
+            case Outcome.Written(Entry entry) -> List.of(entry);
+            case BatchOutcome.Written(List<Entry> written) -> written;
+            case ChangeOutcome.Written(List<Entry> written) -> written;
+            case ChangeOutcome.Unchanged(Part current) -> List.of(current.entry()); // it may not be saved yet
+            case null, default -> List.of();
+        };
+        if (entries.isEmpty() || !waits()) {
             return CompletableFuture.completedFuture(outcome);
         }
-        return saved().handle((saved, failure) -> {
-            if (failure != null) {
-                throw new CompletionException(new NotPersistedException(
-                        "The write was applied, but is not on disk yet: " + StoreException.describe(failure)));
-            }
+        long bytes = 0;
+        for (Entry entry : entries) {
+            bytes += entry.kind() == Kind.REFERENCE ? entry.referenceBytes() : entry.encodedLength();
+        }
+        return saves.confirm(agent, nowNanos, entries, 1, timeout(bytes).toNanos())
+                .thenApply(result -> requireSaved(result, outcome));
+    }
+
+    /** Completes once all writes so far may be acknowledged. Runs on the event loop. */
+    CompletableFuture<Boolean> acknowledgeAll(Agent agent, long nowNanos) {
+        return waits()
+                ? saves.confirmAll(agent, nowNanos).thenApply(result -> requireSaved(result, true))
+                : CompletableFuture.completedFuture(true);
+    }
+
+    private <T> T requireSaved(Confirmed result, T outcome) {
+        if (result.obstacle() == Obstacle.NONE) {
             return outcome;
-        });
+        }
+        String peers = switch (result.obstacle()) {
+            case NONE, PEERS_LEFT -> "no lasting peer can take it";
+            case UNREACHABLE -> "no lasting peer responds";
+            case FULL -> "the lasting peers have no room, or cannot save";
+            case DEADLINE -> "the transfer to a lasting peer has not finished";
+        };
+        String disk = config.ephemeral() ? "" : saves.failure() + ", and ";
+        throw new NotPersistedException("The write may still take effect, but is not saved: " + disk + peers);
     }
 
     /**
@@ -74,13 +112,11 @@ public final class Durability {
         return operation.get().thenCompose(result -> {
             CompletableFuture<T> first = CompletableFuture.completedFuture(result);
             return isLate.test(result)
-                    ? saved().handle((saved, failure) -> failure == null)
+                    ? store.saved()
+                            .orTimeout(Confirmations.TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
+                            .handle((saved, failure) -> failure == null)
                             .thenCompose(isSaved -> isSaved ? operation.get() : first)
                     : first;
         });
-    }
-
-    private CompletableFuture<Void> saved() {
-        return store.saved().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -7,6 +7,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.flow.WriteLag;
 import io.murmur.protocol.gossip.PublicKeyContent;
+import io.murmur.protocol.handover.Confirmed;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
@@ -81,6 +82,8 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     private final EventLoop loop;
     private final Protocols protocols;
     private final Traces traces;
+    private final boolean hasDisk;
+    final Saves saves;
     final LeadershipListeners leadership = new LeadershipListeners();
     private final ViewPublisher views = new ViewPublisher(leadership);
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
@@ -120,6 +123,8 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         this.discarded = store.discarded();
         this.owner = store.owner();
         this.loop = loop;
+        this.hasDisk = !config.store().dataDir().isEmpty();
+        this.saves = new Saves(store, loop);
         this.writes = new WriteQueue(config.api().writeWait().nanos());
         this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
         this.channel = new Channels(
@@ -175,6 +180,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         timers.clear();
         continuations.clear();
         deferred.clear();
+        saves.abandon();
         channel.direct().seeds(seeds.addresses());
         if (restored.history() != null) {
             running.sync().restore(restored.history());
@@ -265,6 +271,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         deferred.clear();
         seals.stop();
         writes.abandon();
+        saves.abandon();
         timers.stop();
     }
 
@@ -402,6 +409,12 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
             publishView(running);
             observer.viewPublished();
             writes.removeFinished().forEach(WriteQueue.Finished::complete);
+            saves.afterInput(result -> {
+                if (running.equals(agent)) {
+                    input(0, () -> result.accept(running.confirmations(time.now(running))));
+                    afterInput();
+                }
+            });
         }
         port.flush();
     }
@@ -508,6 +521,14 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     }
 
     @Override
+    public boolean save(long token) {
+        if (hasDisk) {
+            saves.request(token);
+        }
+        return hasDisk;
+    }
+
+    @Override
     public @Nullable Bytes content(Hash content) {
         return content.equals(PublicKeyContent.of(owner.id())) ? owner.publicKey() : contents.get(content);
     }
@@ -552,6 +573,10 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     public void observe(Event event) {
         if (event instanceof Event.ContentFetched(Hash content, Bytes bytes, var _)) {
             contents.putFetched(content, bytes);
+        }
+        if (event instanceof Confirmed result) {
+            saves.onConfirmed(result);
+            return;
         }
         views.onEvent(event);
         observer.event(event);

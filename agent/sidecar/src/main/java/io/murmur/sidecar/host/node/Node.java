@@ -13,6 +13,7 @@ import io.murmur.protocol.flow.WriteLag;
 import io.murmur.protocol.flow.WriteWindow;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.PublicKeyContent;
+import io.murmur.protocol.handover.Confirmed;
 import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Refusal;
@@ -103,7 +104,7 @@ public final class Node implements AutoCloseable {
         this.network = observers.network();
         this.patterns = observers.patterns();
         this.troubles = troubles;
-        this.durability = new Durability(config.store(), store, troubles);
+        this.durability = new Durability(config, store, troubles, host.saves);
         this.budget = new MemoryBudget(this, store, HeapShares.of(config));
         this.left = observers.left();
         this.handedOver = observers.handedOver();
@@ -382,11 +383,12 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Completes with the number of agents known to have one of this agent's entries, including itself, once it reaches
+     * Completes with the number of agents that have saved one of this agent's entries, including itself, once it reaches
      * {@code wanted} or the timeout passes.
      */
     public CompletableFuture<Integer> awaitCopies(Entry entry, int wanted, long timeoutNanos) {
-        return CopyWaiter.await(host, loop, entry, wanted, timeoutNanos);
+        return execute((agent, now) -> host.saves.confirm(agent, now, List.of(entry), wanted, timeoutNanos))
+                .thenCompose(result -> result.thenApply(Confirmed::copies));
     }
 
     /**
@@ -526,20 +528,33 @@ public final class Node implements AutoCloseable {
         if (rejection != null) {
             return CompletableFuture.failedFuture(rejection);
         }
-        CompletableFuture<T> outcome = new CompletableFuture<>();
+        CompletableFuture<CompletableFuture<T>> applied = new CompletableFuture<>();
         BiFunction<Agent, Long, T> bound = host.traces().bind(command);
+        NettyHost.Command<CompletableFuture<T>> write =
+                (agent, now) -> durability.acknowledge(bound.apply(agent, now), agent, now);
         int lane = Lane.of(key, entries);
-        onLoop(() -> host.write(lane, WriteWindow.units(entries, bytes), bound::apply, outcome), outcome);
-        return outcome.thenCompose(applied -> {
+        onLoop(() -> host.write(lane, WriteWindow.units(entries, bytes), write, applied), applied);
+        return applied.thenCompose(acknowledged -> {
             tasks.saveSoon(); // an addition to a counter may not change the view
-            return durability.acknowledge(applied);
+            return acknowledged;
         });
     }
 
-    /** Writes the changes that the kernel has only buffered. Completes as {@code store.sync} demands. */
+    /** Writes the changes that the kernel has only buffered. */
     public CompletableFuture<Boolean> flush() {
-        return execute((agent, now) -> MergingValues.of(agent).flush(agent, now))
-                .thenCompose(durability::synced);
+        return execute((agent, now) -> MergingValues.of(agent).flush(agent, now));
+    }
+
+    /** Completes once all writes so far, also buffered ones, are saved as {@code store.sync} demands. */
+    public CompletableFuture<Boolean> synced() {
+        if (!durability.waits()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return execute((agent, now) -> {
+                    var _ = MergingValues.of(agent).flush(agent, now);
+                    return durability.acknowledgeAll(agent, now);
+                })
+                .thenCompose(saved -> saved);
     }
 
     private void onLoop(Runnable task, CompletableFuture<?> result) {
@@ -564,6 +579,11 @@ public final class Node implements AutoCloseable {
     public void kill() {
         stop();
         store.abandon();
+    }
+
+    /** Returns whether the last save of a stopped agent has failed. The store has logged the cause. */
+    public boolean hasLostWrites() {
+        return stopped && store.isFailing();
     }
 
     /** Saves the agent's state and stops. Call {@link #leave} first to notify the other members. */

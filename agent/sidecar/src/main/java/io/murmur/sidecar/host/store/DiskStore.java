@@ -478,6 +478,11 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     @Override
+    public boolean isFailing() {
+        return saver.isFailing();
+    }
+
+    @Override
     public void close() {
         stop(true);
     }

@@ -56,6 +56,11 @@ public interface Store extends AutoCloseable {
      */
     CompletableFuture<Void> saved();
 
+    /** Returns whether the last save has failed, or the current one hangs. */
+    default boolean isFailing() {
+        return false;
+    }
+
     /** Saves one last time and closes the store. */
     @Override
     void close();
