@@ -174,7 +174,8 @@ final class LoopContext implements Context {
 
     @Override
     public @Nullable String ask(String text, List<String> choices, Duration timeout) {
-        return this.<@Nullable String>call(context -> context.ask(text, choices, timeout));
+        String id = this.<@Nullable String>call(context -> context.ask(text, choices, timeout));
+        return id != null && driver.sync() ? id : null;
     }
 
     @Override
