@@ -91,7 +91,7 @@ final class LoopContext implements Context {
 
     @Override
     public @Nullable String get(Scope scope, String key) {
-        if (scope != Scope.AGENT && onProgramThread.getAsBoolean()) {
+        if (onProgramThread.getAsBoolean()) {
             beforeRead.run();
         }
         return this.<@Nullable String>call(context -> context.get(scope, key));
