@@ -85,7 +85,7 @@ final class CollectionCheck {
         }
     }
 
-    /** A watermark may be younger than the horizon only if that frees room at an agent that can hold the values. */
+    /** A watermark may be younger than the horizon only if that frees room at a lasting agent that can hold the values. */
     private void checkHorizon() {
         List<Agent> agents = IntStream.range(0, swarm.capacity())
                 .mapToObj(swarm::agent)
@@ -97,7 +97,11 @@ final class CollectionCheck {
                 .orElse(0);
         boolean early = highest > watermark
                 && swarm.trueMillis() - Version.millis(highest) < settings.horizonNanos() / MILLI / 2;
-        if (early && needless == null && isFaithful && before.stream().noneMatch(state -> freesRoom(state, agents))) {
+        List<Agent> lasting = IntStream.range(0, swarm.lasting())
+                .mapToObj(swarm::agent)
+                .filter(Objects::nonNull)
+                .toList();
+        if (early && needless == null && isFaithful && before.stream().noneMatch(state -> freesRoom(state, lasting))) {
             needless = new Violation(
                     "the horizon shrinks only for room",
                     swarm.rounds(),

@@ -2,7 +2,6 @@ package io.murmur.sim.audit;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.state.State;
-import io.murmur.sim.check.Room;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
@@ -25,10 +24,14 @@ final class Revivals {
     /** The agents that have collected tombstones in this round, without company. */
     private final BitSet collectsAlone = new BitSet();
 
-    private final BitSet crowded = new BitSet();
-    private final BitSet wasCrowded = new BitSet();
     private final BitSet everyone = new BitSet();
     private long highestWatermark;
+
+    /** The true time at which the first fault began. */
+    private long disturbedMillis = Long.MAX_VALUE;
+
+    /** Whether some agents may no longer know that others are absent. Until then, no partition is long. */
+    private boolean forgotten;
 
     Revivals(Scenario scenario, Swarm swarm, Absences absences) {
         this.scenario = scenario;
@@ -42,20 +45,24 @@ final class Revivals {
 
     /** Examines the entries after a round. */
     void update(Collection<Copies> entries) {
+        for (Fault fault : scenario.faults()) {
+            if (fault.from() <= swarm.rounds()) {
+                disturbedMillis = Math.min(disturbedMillis, swarm.trueMillis());
+                forgotten |= endsWaiting(fault) || swarm.trueMillis() - disturbedMillis >= forgetMillis;
+            }
+        }
         for (int index = 0; index < watermarks.length; index++) {
             Agent agent = swarm.agent(index);
             if (agent != null) {
                 State state = agent.state();
                 collectsAlone.set(index, state.watermark() > watermarks[index] && absences.aloneMillis(index) > 0);
-                wasCrowded.set(index, crowded.get(index));
-                crowded.set(index, Room.isShort(agent));
                 watermarks[index] = state.watermark();
                 highestWatermark = Math.max(highestWatermark, state.watermark());
             }
         }
         for (Copies copies : entries) {
             Copies deletion = copies.deletion;
-            if (copies.entry.isTombstone() && copies.disks.intersects(collectsAlone)) {
+            if (forgotten && copies.entry.isTombstone() && copies.disks.intersects(collectsAlone)) {
                 copies.excuse = Limit.LONG_PARTITION;
             } else if (copies.excuse == null && deletion != null && isMissed(copies, deletion)) {
                 copies.excuse = excuse(copies, deletion);
@@ -71,13 +78,22 @@ final class Revivals {
         }
     }
 
+    /** Nobody waits for a member that has left or is forgotten, and an empty disk lists no member. */
+    private static boolean endsWaiting(Fault fault) {
+        return switch (fault) {
+            case Fault.Forget _, Fault.Leave _, Fault.Replace _, Fault.Lie _ -> true;
+            case Fault.Restart restart -> !restart.kept();
+            default -> false;
+        };
+    }
+
     /** Once an agent has a value again after its deletion, it is too late for an excuse. */
     private static boolean isMissed(Copies value, Copies deletion) {
         return !value.holders.isEmpty() && !value.holders.intersects(deletion.disks);
     }
 
     private @Nullable Limit excuse(Copies value, Copies deletion) {
-        if (isOwnSwarm(value, deletion)) {
+        if (isOwnSwarm(value, deletion) && forgotten) {
             return Limit.LONG_PARTITION;
         }
         if (deletion.entry.version() > highestWatermark) {
@@ -99,12 +115,12 @@ final class Revivals {
         return isAnyLying() && value.holders.stream().anyMatch(swarm::running) ? Limit.LIAR : null;
     }
 
-    /** Returns whether holders of a value have gone on as a side of their own. One must be full, or have forgotten all others. */
+    /** Returns whether holders of a value have gone on as a side of their own. One must have forgotten all others. */
     private boolean isOwnSwarm(Copies value, Copies deletion) {
         boolean apart = false;
         boolean strangers = false;
         for (int index = value.holders.nextSetBit(0); index >= 0; index = value.holders.nextSetBit(index + 1)) {
-            if (collectsAlone.get(index) && (wasCrowded.get(index) || absences.aloneMillis(index) >= forgetMillis)) {
+            if (collectsAlone.get(index) && absences.aloneMillis(index) >= forgetMillis) {
                 return true;
             }
             apart |= absences.meets(index, everyone) && (absences.isLossy() || !absences.meets(index, deletion.disks));

@@ -271,7 +271,9 @@ final class AgentStarter {
                 shard.signer(),
                 population.randomSeed(index, incarnation),
                 lastVersion);
-        Settings own = plan.limitsByAgent().isEmpty() ? factory.settings() : plan.settings(index);
+        Settings own = plan.limitsByAgent().isEmpty() && plan.jobs().entries() == 0
+                ? factory.settings()
+                : plan.settings(index);
         State limited = state.limits().equals(own.limits())
                 ? state
                 : State.empty(own.limits()).join(state);

@@ -21,15 +21,15 @@ final class Continuous implements Timing {
     private @Nullable WorkerPool workers;
     private long step;
 
-    Continuous(long startNanos, long intervalNanos, NetworkConditions conditions, boolean greets) {
+    Continuous(long startNanos, long intervalNanos, Plan plan) {
         this.startNanos = startNanos;
         this.intervalNanos = intervalNanos;
-        this.conditions = conditions;
-        long maxNanos = 2 * conditions.mostNanos() + (conditions.bandwidth() == 0 ? 0 : Uplinks.QUEUE_NANOS);
+        this.conditions = plan.conditions();
+        long maxNanos = 2 * conditions.mostNanos() + (plan.limitsBandwidth() ? Uplinks.QUEUE_NANOS : 0);
         long wanted = Math.clamp(conditions.leastNanos(), maxNanos / STEPS_MAX + 1, intervalNanos);
         // the step divides the interval, so that intervals end on step boundaries
         stepNanos = intervalNanos / ((intervalNanos + wanted - 1) / wanted);
-        slots = (int) ((greets ? 3 : 1) * maxNanos / stepNanos) + 3; // a handshake adds a round trip
+        slots = (int) ((plan.pairsMax() > 0 ? 3 : 1) * maxNanos / stepNanos) + 3; // a handshake adds a round trip
     }
 
     @Override

@@ -13,6 +13,9 @@ package io.murmur.sim.engine;
  * @param ephemeral whether jobs are ephemeral members
  * @param adds whether each job adds 1 to {@link #COUNTER}
  * @param apart whether their addresses follow those of the lasting agents, instead of lying between them
+ * @param clockSeconds how far their clocks are ahead; negative if they are behind
+ * @param entries the entries that each is sized for; 0 for as many as a lasting agent
+ * @param bandwidth the bytes that each can send in a second; 0 for as many as a lasting agent
  */
 public record JobPlan(
         double perRound,
@@ -24,9 +27,12 @@ public record JobPlan(
         double killed,
         boolean ephemeral,
         boolean adds,
-        boolean apart) {
+        boolean apart,
+        int clockSeconds,
+        int entries,
+        int bandwidth) {
     /** No jobs. The other components are the defaults. */
-    public static final JobPlan NONE = new JobPlan(0, 0, 0, 300, 0, 0, 0, true, false, false);
+    public static final JobPlan NONE = new JobPlan(0, 0, 0, 300, 0, 0, 0, true, false, false, 0, 0, 0);
 
     /** The service of which every job has an instance. */
     public static final String SERVICE = "job";

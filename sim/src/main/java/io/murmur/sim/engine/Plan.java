@@ -188,14 +188,21 @@ public record Plan(
 
     /** Returns an agent's own settings. */
     Settings settings(int agent) {
-        return limitsByAgent.isEmpty()
-                ? settings
-                : new Settings(
-                        settings.gossip(),
-                        settings.membership(),
-                        limitsByAgent.get(agent % limitsByAgent.size()),
-                        settings.allowance(),
-                        settings.leaveNanos());
+        Limits limits = limitsByAgent.isEmpty() ? settings.limits() : limitsByAgent.get(agent % limitsByAgent.size());
+        if (agent >= lasting() && jobs.entries() > 0) {
+            limits = limits.within(new Limits(1, 0, jobs.entries(), Long.MAX_VALUE));
+        }
+        return new Settings(
+                settings.gossip(), settings.membership(), limits, settings.allowance(), settings.leaveNanos());
+    }
+
+    /** Returns the bytes that an agent can send in a second, or 0 for no limit. */
+    int bandwidth(int agent) {
+        return jobs.bandwidth() > 0 && agent >= lasting() ? jobs.bandwidth() : conditions.bandwidth();
+    }
+
+    boolean limitsBandwidth() {
+        return jobs.bandwidth() > 0 || conditions.bandwidth() > 0;
     }
 
     /** Returns the number of places for agents that are not jobs. */

@@ -86,6 +86,8 @@ final class Shard implements ShardPrograms.Shard {
     private @Nullable ShardPaths paths;
     /** Null unless links have a limited bandwidth. */
     private @Nullable Uplinks uplinks;
+
+    private final Plan plan;
     /** Null unless agents run a program. */
     private final @Nullable ShardPrograms programs;
 
@@ -116,8 +118,8 @@ final class Shard implements ShardPrograms.Shard {
         pairs = plan.pairKeys(first, count);
         paths = plan.conditions().obstacles().isSet() ? new ShardPaths(plan.conditions(), population, count) : null;
         machines = plan.machines().isSet() ? new Machines(plan.machines(), count) : null;
-        int bandwidth = plan.conditions().bandwidth();
-        uplinks = bandwidth == 0 ? null : new Uplinks(bandwidth, count);
+        this.plan = plan;
+        uplinks = plan.limitsBandwidth() ? new Uplinks(count) : null;
         programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
 
@@ -600,7 +602,8 @@ final class Shard implements ShardPrograms.Shard {
             return;
         }
         long waitNanos = machines == null ? 0 : machines.chargeSend();
-        long queuedNanos = uplinks == null ? 0 : uplinks.enqueue(current, length, nowNanos);
+        long queuedNanos =
+                uplinks == null ? 0 : uplinks.enqueue(current, plan.bandwidth(first + current), length, nowNanos);
         if (exists && queuedNanos < 0) {
             lose(receiver);
         } else if (exists) {

@@ -80,7 +80,7 @@ public final class Swarm implements AutoCloseable {
         layout = plan.layout();
         timing = switch (plan.timing()) {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
-            case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan.conditions(), plan.pairsMax() > 0);
+            case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan);
         };
         shards = new Shard[layout.shards()];
         workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, layout, timing.slots());
@@ -468,15 +468,16 @@ public final class Swarm implements AutoCloseable {
         if (!kept) {
             shard.contents().clear(index);
         }
+        long wrongNanos = isJob(index) ? plan.jobs().clockSeconds() * 1_000_000_000L : 0;
         if (clocks != null) {
-            clocks.set(index, 0);
+            clocks.set(index, wrongNanos);
         }
         SeedList addresses = new SeedList(
                 seeds.stream().map(this::seedAddress).toList(), false, disk == null ? List.of() : disk.addresses());
         List<Departure> dead = disk == null ? List.of() : disk.dead();
         command(index, agent -> {
-            if (skippedNanos() > 0) {
-                agent.clock(nowNanos(), 0, skippedNanos());
+            if (skippedNanos() + wrongNanos != 0) {
+                agent.clock(nowNanos(), 0, skippedNanos() + wrongNanos);
             }
             shard.checkAddress(addresses);
             agent.start(nowNanos(), addresses);

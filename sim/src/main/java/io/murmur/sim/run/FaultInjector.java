@@ -98,7 +98,9 @@ final class FaultInjector implements Rollouts.Actions {
                 falseDeaths.expect(index);
             }
         }
-        if (scenario.faults().stream().anyMatch(fault -> fault instanceof Fault.Clock || fault instanceof Fault.Skip)) {
+        if (scenario.jobs().clockSeconds() != 0
+                || scenario.faults().stream()
+                        .anyMatch(fault -> fault instanceof Fault.Clock || fault instanceof Fault.Skip)) {
             swarm.enableTimestamps();
         }
     }

@@ -11,6 +11,7 @@ import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.run.JobDriver.Job;
+import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,10 @@ final class JobChecks implements Expectation {
     private static final String FORGOTTEN = "jobs are forgotten";
     private static final String JOINING = "joining costs the same";
     private static final String ADDED = "the additions of jobs count";
+    private static final String TIME = "jobs follow the time of lasting agents";
+
+    /** An agent's time is that of its last input, and it tolerates a skew of 5 s. */
+    private static final long SKEW_MILLIS_MAX = 7_000;
 
     private static final int CHECKED_EVERY = 25;
     private static final int COMPARED_MAX = 100;
@@ -47,6 +53,7 @@ final class JobChecks implements Expectation {
     private final Set<Long> groupsLost = new HashSet<>();
     private long disturbedRound = Long.MIN_VALUE / 2;
     private @Nullable Violation retained;
+    private @Nullable Violation mistimed;
 
     /** @param whole what shows that answers are not whole at the end */
     JobChecks(Scenario scenario, Swarm swarm, FaultInjector injector, Symptom.Source whole) {
@@ -87,7 +94,20 @@ final class JobChecks implements Expectation {
                 checkRemains(round - FORGET_ROUNDS);
             }
         }
+        if (scenario.jobs().clockSeconds() != 0
+                && scenario.faults().stream().noneMatch(Fault.Clock.class::isInstance)) {
+            IntStream ready =
+                    jobs.running().stream().filter(job -> job.readyRound >= 0).mapToInt(job -> job.index);
+            IntStream.concat(lasting(), ready).forEach(index -> checkTime(index, round - disturbedRound > 1));
+        }
         forgotten.check();
+    }
+
+    private void checkTime(int index, boolean awake) {
+        long aheadMillis = Objects.requireNonNull(swarm.agent(index)).wallMillis() - swarm.trueMillis();
+        if (mistimed == null && (awake ? Math.abs(aheadMillis) : aheadMillis) > SKEW_MILLIS_MAX) {
+            mistimed = new Violation(TIME, swarm.rounds(), "agent " + index + " is " + aheadMillis + " ms ahead");
+        }
     }
 
     /** Loss and late agents cost leases and time without any job. */
@@ -124,12 +144,12 @@ final class JobChecks implements Expectation {
     @Override
     public List<Violation> violations() {
         List<Violation> all = new ArrayList<>(leaders.violations());
-        if (retained != null) {
-            all.add(retained);
-        }
+        Stream.of(retained, mistimed).filter(Objects::nonNull).forEach(all::add);
         all.addAll(forgotten.violations());
         if (scenario.faults().isEmpty() && isReliable()) {
-            checkJoining(all);
+            if (scenario.jobs().entries() == 0) { // small ones may never be ready
+                checkJoining(all);
+            }
             lasting().limit(1).forEach(index -> checkCounter(index, all));
         }
         return all;

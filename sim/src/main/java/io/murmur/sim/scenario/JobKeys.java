@@ -3,6 +3,7 @@ package io.murmur.sim.scenario;
 import static io.murmur.sim.engine.JobPlan.NONE;
 import static io.murmur.sim.scenario.ScenarioKeys.ROUNDS_MAX;
 
+import io.murmur.protocol.state.Limits;
 import io.murmur.sim.engine.JobPlan;
 
 /** The keys under {@code jobs}. */
@@ -35,7 +36,11 @@ final class JobKeys {
             Key.flag(
                     "apart",
                     false,
-                    "whether their addresses follow those of the lasting agents, which gives groups that have only jobs"));
+                    "whether their addresses follow those of the lasting agents, which gives groups that have only jobs"),
+            Key.integer(
+                    "clockSeconds", 0, -3_600, 3_600, "how far their clocks are ahead; negative if they are behind"),
+            Key.integer("entries", 0, 0, Limits.ENTRIES_CEILING, "their limit on entries; 0 for that of the others"),
+            Key.integer("bandwidth", 0, "like `network.bandwidth`, for their links only"));
 
     private JobKeys() {}
 

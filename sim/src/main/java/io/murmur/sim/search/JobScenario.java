@@ -19,6 +19,8 @@ final class JobScenario {
     /** By then the swarm has noticed every absence. */
     private static final int FORGET_AFTER_ROUNDS = 400;
 
+    private static final int CHURN_ROUNDS = 500;
+    private static final int SMALL_ENTRIES = 60;
     private static final int OMITTED_ROUNDS = 25;
     private static final int GROUP_DEFAULT = 128;
     private static final List<String> KINDS =
@@ -30,6 +32,8 @@ final class JobScenario {
     private final int agents;
     private final int groupMax;
     private final int start;
+    /** Whether the jobs are too small for the tombstones, which are old enough to be collected when they start. */
+    private final boolean small;
     /** Whether lasting agents stop for good, and are forgotten. */
     private boolean stops;
 
@@ -39,6 +43,7 @@ final class JobScenario {
         agents = draws.size(space.agentsMin(), Math.clamp(AGENTS_MAX, space.agentsMin(), space.agentsMax()));
         groupMax = tree ? draws.oneOf(8, 8, 16, GROUP_DEFAULT) : GROUP_DEFAULT;
         start = agents > groupMax ? FORM_ROUNDS : 10;
+        small = draws.chance(0.2);
     }
 
     /** Returns the keys of a seed's scenario. */
@@ -49,10 +54,13 @@ final class JobScenario {
     private Map<String, Object> draw(long seed) {
         Map<String, Object> root = keys("seed", seed, "agents", agents, "topology", tree ? "hierarchical" : "flat");
         root.putAll(keys("bootstrap", agents > groupMax ? "seeds" : "resting", "fanout", 0));
-        root.put("timing", draws.chance(0.5) ? "network" : "lockstep");
+        boolean timed = draws.chance(0.5);
+        root.put("timing", timed ? "network" : "lockstep");
         root.put("settings", keys("groupMax", tree ? groupMax : 0, "pairKeys", draws.chance(0.5)));
         Map<String, Object> jobs = keys();
-        int ended = jobs(jobs);
+        int ended = jobs(jobs, start + (small ? CHURN_ROUNDS : 0));
+        jobs.put("clockSeconds", draws.oneOf(0, 0, 0, 0, 0, -600, -30, 8, 30, 600));
+        jobs.putAll(keys("entries", small ? SMALL_ENTRIES : 0, "bandwidth", timed ? draws.oneOf(0, 0, 125_000) : 0));
         for (int left = draws.oneOf(0, 0, 0, 1, 1, 2); left > 0; left--) {
             int from = start + draws.below(ended - start + 50);
             fault(draws.oneOf(KINDS), from, from + draws.oneOf(3, 30, 100, 400));
@@ -62,7 +70,10 @@ final class JobScenario {
         }
         int calm = Math.max(ended, faults.end());
         root.putAll(keys("jobs", jobs, "faults", faults.list(), "roundsMax", calm + TAIL_ROUNDS + END_ROUNDS));
-        root.put("workload", keys("from", start, "to", ended - 1, "pauseRounds", 9, "keys", 20, "deletes", 0.2));
+        Map<String, Object> workload = keys("from", start, "to", ended - 1, "keys", 20, "deletes", 0.2);
+        workload.putAll(keys("pauseRounds", small ? 1 : 9, "churn", small ? 0.7 : 0.0));
+        workload.putAll(draws.chance(0.5) ? keys("ending", 0.3, "ttlMillis", 300_000) : keys());
+        root.put("workload", workload);
         root.put("operations", questions(ended, calm + TAIL_ROUNDS));
         Map<String, Object> expectations = keys("heldByAllLive", false, "dataIsSafe", true);
         expectations.putAll(keys("healthyWithinRounds", TAIL_ROUNDS, "omittedRoundsMax", OMITTED_ROUNDS));
@@ -71,12 +82,12 @@ final class JobScenario {
     }
 
     /** Fills the section, and returns the first round after the last job has ended. */
-    private int jobs(Map<String, Object> jobs) {
+    private int jobs(Map<String, Object> jobs, int from) {
         int rounds = draws.oneOf(1, 20, 100, 400);
-        int to = start + rounds - 1;
+        int to = from + rounds - 1;
         int lifetime = draws.oneOf(1, 10, 50, 150);
         int longest = lifetime * draws.oneOf(1, 1, 2);
-        jobs.putAll(keys("perRound", (double) draws.size(3, JOBS_MAX) / rounds, "from", start, "to", to));
+        jobs.putAll(keys("perRound", (double) draws.size(3, JOBS_MAX) / rounds, "from", from, "to", to));
         jobs.putAll(keys("lifetimeRounds", lifetime, "lifetimeRoundsMax", longest));
         jobs.putAll(keys("killed", draws.oneOf(0, 50, 50, 100, 100) / 100.0));
         jobs.putAll(keys("adds", draws.chance(0.3), "apart", draws.chance(0.5)));
@@ -111,7 +122,7 @@ final class JobScenario {
         List<Map<String, Object>> questions = new ArrayList<>();
         questions.add(keys("kind", "members", "at", rounds));
         questions.add(keys("kind", "members", "at", last, "expect", keys("exact", true)));
-        if (tree) {
+        if (tree && !small) { // a full job cannot register its service
             questions.add(keys("kind", "lookup", "service", JobPlan.SERVICE, "at", rounds));
         }
         return questions;
