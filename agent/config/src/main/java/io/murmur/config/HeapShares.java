@@ -46,6 +46,11 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
                 heapBytes, within(limits, 6 * share - contents), within(limits, share), contents, share / 3);
     }
 
+    /** Returns a heap, in MiB, that is sized for a capacity. */
+    public static long mebibytesFor(Capacity swarm) {
+        return (long) Math.ceil((2 * swarm.entryBytes() + AGENT_BYTES) * 1.6 * Platform.CURRENT.objectScale() / MEBI);
+    }
+
     private static Limits within(Limits limits, long memoryBytes) {
         return new Limits(
                 limits.keyBytesMax(), limits.valueBytesMax(), limits.entriesMax(), limits.stateBytesMax(), memoryBytes);

@@ -46,6 +46,7 @@ import io.murmur.voting.VotingProtocols;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
@@ -531,6 +532,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     @Override
     public boolean hasOtherGroups() {
         return tree().top() > 0;
+    }
+
+    @Override
+    public LongStream lastingLeaders() {
+        return tree().lastingLeaders();
     }
 
     @Override

@@ -150,7 +150,7 @@ final class DatagramHandler {
     private static void onFamilyMessage(Agent agent, int index, DatagramReader datagram, Reply reply) {
         boolean valid = switch (datagram.family(index)) {
             case Family.CALL -> agent.calls().receive(datagram.sender(), reply.to(), body(index, datagram));
-            case Family.ROOM -> agent.deletions().onRoom(FullRepair.room(body(index, datagram)));
+            case Family.ROOM -> agent.deletions().onRoom(datagram.sender(), FullRepair.room(body(index, datagram)));
             case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body(index, datagram)), datagram, reply);
             case Family.STABLE -> StableState.receive(agent.gossip(), body(index, datagram), datagram, reply);
             case Family.COPY ->

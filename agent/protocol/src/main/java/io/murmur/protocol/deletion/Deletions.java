@@ -3,6 +3,7 @@ package io.murmur.protocol.deletion;
 import io.murmur.protocol.gossip.DeletionPolicy;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.host.LastingMembers;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Reply;
@@ -54,11 +55,23 @@ public final class Deletions implements DeletionPolicy {
         if (rejoin == null) {
             rejoin = rejoinFor(theirs);
         }
-        if (rejoin == null) {
-            retention.raise(theirs);
-        } else {
+        if (rejoin != null) {
             rejoin.onWatermark(theirs, reply);
+        } else if (mayAdopt(theirs, header.sender())) {
+            retention.raise(theirs);
         }
+    }
+
+    /**
+     * An ephemeral member may pass a watermark on, as when it has outlasted all the others. It must not cost a lasting
+     * agent the tombstones that an absent one lacks.
+     */
+    private boolean mayAdopt(long watermark, long sender) {
+        return local.self().ephemeral()
+                || !gossip.sync().isAbsenceKnown()
+                || gossip.sync().isReturning()
+                || Version.millis(watermark) <= settlement.deliveredMillis()
+                || LastingMembers.contains(local, gossip.extension(), sender);
     }
 
     /**
@@ -124,9 +137,9 @@ public final class Deletions implements DeletionPolicy {
     }
 
     /** Handles the room of a full peer, which is null if its message is malformed. Returns whether it is not. */
-    public boolean onRoom(@Nullable Limits room) {
-        if (room != null) {
-            retention.onFullPeer(room);
+    public boolean onRoom(long peer, @Nullable Limits room) {
+        if (room != null && LastingMembers.decides(local, gossip.extension(), peer)) {
+            retention.onFullPeer(peer, room);
         }
         return room != null;
     }

@@ -7,6 +7,7 @@ import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.LastingMembers;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
@@ -17,7 +18,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Raises the watermark over the tombstones that are old enough, and over younger ones if room is short. */
+/**
+ * Raises the watermark over the tombstones that are old enough, and over younger ones if room is short. Those that an
+ * absent member lacks stay even then: a rejected write can be retried, but a key that returns goes unnoticed.
+ */
 final class Retention {
     /**
      * The watermark moves in steps of 1/{@value} of the age at which tombstones are due. When room is short, one
@@ -35,8 +39,8 @@ final class Retention {
     /** The last version up to which a scan found no tombstone. It saves scanning the state again in each round. */
     private long tried;
 
-    /** Whether a full peer has needed a collection since the last round. */
-    private boolean peerIsFull;
+    /** The full peer that has needed a collection since the last round, or 0. */
+    private long fullPeer;
 
     Retention(MutableContext local, Gossip gossip, Settlement settlement) {
         this.gossip = gossip;
@@ -57,8 +61,8 @@ final class Retention {
      * Makes the next round collect tombstones if they keep the state from fitting in a peer's room. That peer is
      * incomplete, so it cannot collect them itself.
      */
-    void onFullPeer(Limits room) {
-        peerIsFull |= pressure(room) == Pressure.NEARLY_FULL;
+    void onFullPeer(long peer, Limits room) {
+        fullPeer = pressure(room) == Pressure.NEARLY_FULL ? peer : fullPeer;
     }
 
     /** Returns the highest pressure on the capacity, on this agent's room, and on that of a full peer. */
@@ -68,7 +72,7 @@ final class Retention {
         }
         Pressure own = Collections.max(List.of(
                 pressure(local.capacity()), pressure(local.state().limits().room())));
-        return peerIsFull ? Pressure.NEARLY_FULL : own;
+        return fullPeer != 0 ? Pressure.NEARLY_FULL : own;
     }
 
     private Pressure pressure(Limits limits) {
@@ -106,7 +110,8 @@ final class Retention {
         GossipSettings settings = gossip.settings();
         long retention = settings.tombstoneNanos();
         Pressure pressure = pressure();
-        peerIsFull = false;
+        long peer = fullPeer;
+        fullPeer = 0;
         settlement.observe(pressure != Pressure.NONE);
         if (gossip.sync().isIncomplete()) {
             // An incomplete agent may have missed any write or deletion. Folding could lose additions to a counter, and
@@ -119,12 +124,18 @@ final class Retention {
             gossip.extension().onSettled(Version.millis(step(foldable, retention)), retention / NANOS_PER_MILLI);
         }
         offerSpread(settings);
+        if (pressure == Pressure.NEARLY_FULL && gossip.sync().isAbsenceKnown()) {
+            local.observe(new CollectionEvent.KeptForAbsent());
+        }
+        if (local.self().ephemeral() && LastingMembers.exist(local, gossip.extension())) {
+            return; // it follows their watermark
+        }
         int collectable = collectable();
         if (pressure != Pressure.NONE && settlement.isRunningFor(settings.tombstoneNanosMin())) {
             long age = pressure == Pressure.NEARLY_FULL ? settings.tombstoneNanosMin() : retention;
-            long dueMillis = local.wallMillis() - age / NANOS_PER_MILLI;
+            long dueMillis = Math.min(local.wallMillis() - age / NANOS_PER_MILLI, settlement.deliveredMillis());
             if (collect(dueMillis, age, settings.horizonNanos() == 0 ? collectable : collectable / STEPS + 1)) {
-                local.observe(new CollectionEvent.CollectedForRoom());
+                local.observe(new CollectionEvent.CollectedForRoom(peer));
             }
             if (pressure() != Pressure.NONE) {
                 settlement.onPressure();
@@ -148,12 +159,11 @@ final class Retention {
 
     /**
      * Returns the time up to which the agent has missed no deletion. With a higher watermark, peers would accept from
-     * it the values that they have deleted. An agent whose peers are all absent takes that risk only when it is nearly
-     * full, so that it can still write.
+     * it the values that they have deleted.
      */
     private long deletionsKnownMillis() {
         Synchronisation sync = gossip.sync();
-        boolean alone = local.peers() == 0 && (!sync.isAbsenceKnown() || pressure() == Pressure.NEARLY_FULL);
+        boolean alone = local.peers() == 0 && !sync.isAbsenceKnown();
         return alone ? Long.MAX_VALUE : sync.completeMillis() - Deletions.DETECTION_MILLIS;
     }
 
@@ -215,9 +225,6 @@ final class Retention {
         local.observe(new Event.TombstonesCollected(collected, watermark));
         if (wasShort && Version.millis(watermark) > settlement.forgottenMillis()) {
             settlement.onPressure();
-            if (settlement.isAbsentSince(Version.millis(watermark))) {
-                local.observe(new CollectionEvent.CollectedEarly());
-            }
         }
     }
 

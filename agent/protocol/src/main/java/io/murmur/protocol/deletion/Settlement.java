@@ -9,10 +9,11 @@ import io.murmur.protocol.sync.Synchronisation;
 
 /**
  * Tracks the time up to which all members have exchanged their writes. Collection by age and the folding of counters
- * wait for that time. An absent member delays it until the member is forgotten, or room is short.
+ * wait for that time. An absent member delays it until the member is forgotten, and one that has left until room is short.
  */
 final class Settlement {
     private static final long NOT_STARTED = Long.MIN_VALUE;
+    private static final long DELIVERY_NANOS = 60_000_000_000L;
 
     private final Gossip gossip;
     private final AgentContext local;
@@ -27,10 +28,11 @@ final class Settlement {
 
     /** When a round last saw a member or a group missing. Being alone does not count. */
     private long absentNanos;
-    /** The time of the last round that saw no absence, in Unix milliseconds. */
-    private long wholeMillis;
 
-    /** When the agent last had no room to wait for absent members, in Unix milliseconds. */
+    /** The time up to which every lasting member has had time to receive the deletions, in Unix milliseconds. */
+    private long deliveredMillis;
+
+    /** When the agent last had no room to wait for members that have left, in Unix milliseconds. */
     private long pressureMillis;
 
     private boolean shortOfRoom;
@@ -59,6 +61,7 @@ final class Settlement {
         runningSinceNanos = local.nowNanos();
         intactSinceNanos = local.nowNanos();
         pressureMillis = 0;
+        deliveredMillis = 0;
     }
 
     /** Records whether a member is absent, and whether room is short. Called in each round. */
@@ -73,13 +76,22 @@ final class Settlement {
         } else if (sawAbsence || local.peers() == 0 || gossip.sync().isAbsenceKnown()) {
             sawAbsence = local.peers() == 0 || gossip.sync().isAbsenceKnown();
             intactSinceNanos = local.nowNanos();
-        } else {
-            wholeMillis = local.wallMillis();
+        }
+        long nanos = deliveryNanos();
+        if (isRunningFor(nanos)
+                && Math.max(local.nowNanos() - absentNanos, gossip.extension().connectedNanos()) >= nanos) {
+            deliveredMillis = local.wallMillis() - nanos / NANOS_PER_MILLI;
         }
     }
 
-    boolean isAbsentSince(long millis) {
-        return wholeMillis < millis && gossip.sync().isAbsenceKnown();
+    /** Covers the detection of an absence, and the repair of a member that has returned. */
+    private long deliveryNanos() {
+        return Math.min(gossip.settings().tombstoneNanosMin(), DELIVERY_NANOS);
+    }
+
+    /** Returns the time up to which no lasting member lacks a tombstone, unless it is forgotten or has left. */
+    long deliveredMillis() {
+        return Math.max(deliveredMillis, forgottenMillis() - deliveryNanos() / NANOS_PER_MILLI);
     }
 
     void onPressure() {

@@ -14,11 +14,14 @@
  *     ({@code SmallAgentTest}).
  * <li>This package removes live values only at the end of a {@link Rejoin}. In the same input it passes them to the host,
  *     unless they have expired or have no effect ({@code RejoinTest}).
- * <li>Tombstones are bounded by age and by capacity, whoever is absent ({@code RetentionTest}).
+ * <li>A tombstone stays while a lasting member that lacks it is absent, until that member is forgotten. Writes stop at
+ *     the capacity meanwhile ({@code RetentionTest}).
+ * <li>An ephemeral member shortens no lasting one's horizon ({@code JobsDecideNothingTest}).
  * </ol>
  *
  * <p><b>Assumptions.</b> Clocks are within the drift limit. Agents that stay in sync with each other are not stale, so
- * the sides of a partition always merge, and revive the keys whose tombstones only one side had and has collected.
+ * the sides of a partition always merge, and revive the keys whose tombstones one side has collected after it
+ * forgot the other.
  */
 @NullMarked
 package io.murmur.protocol.deletion;

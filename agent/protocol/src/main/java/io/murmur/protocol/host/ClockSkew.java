@@ -4,6 +4,7 @@ import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
 
 import io.murmur.protocol.host.Event.ClockChange;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Agents reject versions beyond the drift limit. If the skew exceeds half of that limit, the agent reports it and
  * follows its peers' time until its own clock recovers. Otherwise one side would ignore the other's writes. With a
  * single peer, only the agent that is behind follows.
+ *
+ * <p>Only the clocks of {@link LastingMembers} count. Beside them, an ephemeral agent does not even count its own.
  */
 public final class ClockSkew {
     private static final int PEERS_MAX = 16;
@@ -36,6 +39,12 @@ public final class ClockSkew {
     private boolean followed;
     private long steppedNanos;
     private long pendingSinceNanos = NEVER;
+
+    /** How many members must agree: 2, or 1 if there are no more whose clocks count. */
+    private int needed = 1;
+
+    /** Whether this agent is ephemeral, and takes the time of lasting members as it is. */
+    private boolean defers;
 
     /** The latest clock sample of some members, each as an offset from local input time. */
     private static final class Table {
@@ -103,16 +112,60 @@ public final class ClockSkew {
     }
 
     /** Records the wall-clock timestamp of a member's datagram. */
-    public void onTimestamp(long member, Address source, long millis) {
-        timestamps.put(member, source, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
-        evaluate(false);
+    public void onTimestamp(Extension extension, long member, Address source, long millis) {
+        // The first to respond is a seed. A job that it sends to a group of jobs may hear from no other lasting member.
+        boolean first = timestamps.size == 0 && local.self().ephemeral();
+        boolean joining = local.lifecycle() == Lifecycle.JOINING;
+        if (first
+                || (joining
+                        ? LastingMembers.contains(local, extension, member)
+                        : LastingMembers.decides(local, extension, member))) {
+            timestamps.put(member, source, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
+            countClocks(extension);
+            evaluate(first);
+        }
     }
 
     /** Records a version that is too far in the future: a lower bound on its owner's clock. */
-    public void onFutureVersion(long owner, long millis) {
-        if (timestamps.size == 0) {
+    public void onFutureVersion(Extension extension, long owner, long millis) {
+        if (timestamps.size == 0 && LastingMembers.decides(local, extension, owner)) {
             versions.put(owner, null, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
             evaluate(false);
+        }
+    }
+
+    private void countClocks(Extension extension) {
+        boolean exist = LastingMembers.exist(local, extension);
+        defers = local.self().ephemeral() && (exist || local.lifecycle() == Lifecycle.JOINING);
+        long others = exist ? LastingMembers.peers(local) : local.peers();
+        if (others < 2 && extension.hasOtherGroups()) {
+            others += extension
+                    .lastingLeaders()
+                    .filter(leader -> !local.roster().isLive(leader))
+                    .distinct()
+                    .limit(2)
+                    .count();
+        }
+        needed = defers ? 1 : Math.clamp(others, 1, 2);
+    }
+
+    /**
+     * Drops the samples of members that have left, or an agent that stays alone would keep their time for good. An
+     * ephemeral agent has no better one. Called in each round.
+     */
+    public void onRound(Extension extension) {
+        int before = timestamps.size;
+        for (int slot = before - 1; slot >= 0 && !defers; slot--) {
+            Member member = local.roster().find(timestamps.members[slot]);
+            if (member != null && member.isGone()) {
+                timestamps.remove(slot);
+            }
+        }
+        if (timestamps.size < before) {
+            countClocks(extension);
+            if (timestamps.size == 0 && skewNanos != 0) {
+                use(0, false);
+            }
         }
     }
 
@@ -169,7 +222,7 @@ public final class ClockSkew {
     }
 
     private boolean enough(Table table) {
-        return table.size >= (table == timestamps ? Math.clamp(local.peers(), 1, 2) : 2);
+        return table.size >= (table == timestamps ? needed : 2);
     }
 
     private void evaluate(boolean immediately) {
@@ -178,7 +231,7 @@ public final class ClockSkew {
             return;
         }
         long[] differences = table.differences(wallAheadNanos);
-        long median = median(differences);
+        long median = defers ? differences[(differences.length - 1) / 2] : median(differences);
         boolean off = Math.abs(median) > (skewNanos == 0 ? driftNanosMax / 2 : driftNanosMax * 2 / 5);
         long found = off ? median : 0;
         if (Math.abs(found - skewNanos) <= driftNanosMax / 10) {
@@ -191,14 +244,18 @@ public final class ClockSkew {
         // a delayed datagram cannot make the time in use look behind, and writes in the meantime would be too old
         boolean behind = found + followedNanos < -driftNanosMax && table == timestamps;
         if (immediately || behind || local.nowNanos() - pendingSinceNanos >= CONFIRM_NANOS) {
-            long before = wallNanos();
-            pendingSinceNanos = NEVER;
-            skewNanos = found;
-            followed = table == timestamps && (found < 0 || differences.length > 1);
-            followedNanos = followed ? -found : 0;
-            noteStepFrom(before);
-            local.observe(new Event.ClockChanged(found == 0 ? ClockChange.AGREES : ClockChange.DIFFERS, found));
+            use(found, table == timestamps && (defers || found < 0 || differences.length > 1));
         }
+    }
+
+    private void use(long foundNanos, boolean follow) {
+        long before = wallNanos();
+        pendingSinceNanos = NEVER;
+        skewNanos = foundNanos;
+        followed = follow;
+        followedNanos = follow ? -foundNanos : 0;
+        noteStepFrom(before);
+        local.observe(new Event.ClockChanged(foundNanos == 0 ? ClockChange.AGREES : ClockChange.DIFFERS, foundNanos));
     }
 
     /**

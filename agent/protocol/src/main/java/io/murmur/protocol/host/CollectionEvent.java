@@ -13,11 +13,15 @@ public sealed interface CollectionEvent extends Event.Extended {
      */
     record Reconciled(int rescued, List<Entry> discarded) implements CollectionEvent {}
 
-    /** The agent itself raised the watermark, because its room is short. It thus sets the horizon for all. */
-    record CollectedForRoom() implements CollectionEvent {}
+    /**
+     * The agent itself raised the watermark, because room is short. It thus sets the horizon for all.
+     *
+     * @param peer the full member for which it did so, or 0 if its own room is short
+     */
+    record CollectedForRoom(long peer) implements CollectionEvent {}
 
-    /** The agent collected tombstones that an absent member or group may lack, because an agent is short of capacity. */
-    record CollectedEarly() implements CollectionEvent {}
+    /** An agent is nearly full, but the tombstones that an absent member or group lacks stay. Occurs in each round. */
+    record KeptForAbsent() implements CollectionEvent {}
 
     /** The agent dropped its watermark, which a clock that was ahead had set. */
     record WatermarkReset(long watermark) implements CollectionEvent {}

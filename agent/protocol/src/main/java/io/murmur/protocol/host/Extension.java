@@ -5,6 +5,7 @@ import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
+import java.util.stream.LongStream;
 
 /**
  * An additional protocol that runs inside the agent, and shares its datagrams, timers, roster and state. It is called
@@ -170,6 +171,11 @@ public interface Extension {
     /** Returns whether this protocol forms groups, so that most agents share only the swarm-scoped entries. */
     default boolean formsGroups() {
         return false;
+    }
+
+    /** Returns the known leaders of groups and units that are lasting members. An id may occur more than once. */
+    default LongStream lastingLeaders() {
+        return LongStream.empty();
     }
 
     /** Returns whether the swarm has agents beyond the roster. */

@@ -6,6 +6,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.AwaitedMembers.Downtime;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.LastingMembers;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.merkle.Hash;
@@ -136,6 +137,7 @@ public final class Synchronisation {
         @Nullable
         Refused refused;
 
+        long sinceNanos;
         long togetherMillis;
         long matchedNanos = NEVER;
         long requestedNanos = NEVER;
@@ -215,6 +217,7 @@ public final class Synchronisation {
         sharedMillis = 0;
         missingNanos = local.nowNanos();
         returning = new Returning();
+        returning.sinceNanos = local.nowNanos();
         if (local.nowNanos() - agreedNanos < STALL_NANOS) {
             returning.contact = History.NONE.with(earlier.endMillis(), sinceMillis);
         }
@@ -304,7 +307,7 @@ public final class Synchronisation {
 
     /** Returns whether the next exchange should be with a lasting member. An ephemeral peer may lack the state too. */
     public boolean prefersLasting() {
-        return local.roster().isMixed() && !synchronised;
+        return local.roster().isMixed() && (!synchronised || returning != null);
     }
 
     /** Returns whether the agent has had its peers' state at least once since it started. */
@@ -508,6 +511,7 @@ public final class Synchronisation {
     private void shareTogether(Returning away, long millis) {
         away.togetherMillis = away.togetherMillis == 0 || isAbsent() ? millis : away.togetherMillis;
         boolean most = local.roster().live()
+                        - (local.self().ephemeral() ? 0 : local.roster().ephemeral())
                 > local.roster().dead() + AwaitedMembers.list(local).size();
         boolean changed = sharedMillis() <= Version.millis(local.clock().last());
         if (most && changed && !isIncomplete() && !earlier.periods().isEmpty() && !local.isRejoining()) {
@@ -534,11 +538,8 @@ public final class Synchronisation {
         Member member = local.roster().find(peer);
         long intervalNanos = synchronised ? SECOND : timing.hotIntervalNanos();
         boolean due = local.nowNanos() - away.requestedNanos >= local.memberTimeoutNanos(intervalNanos);
-        if (member != null
-                && member.ephemeral()
-                && local.self().ephemeral()
-                && local.roster().isMixed()) {
-            // Another ephemeral member is probably as new as this agent, so only a lasting member's history counts.
+        if (member != null && member.ephemeral() && LastingMembers.peers(local) > 0) {
+            // An ephemeral member may be as new as this agent, so only a lasting member's history counts.
             return;
         }
         // The peer that matches first in every round may never have a history, so a retry skips some.
@@ -636,6 +637,9 @@ public final class Synchronisation {
             return;
         }
         long now = local.nowNanos();
+        if (!synchronised) { // its peers may have corrected its clock since the start
+            sinceMillis = (local.wallNanos() - (now - away.sinceNanos)) / NANOS_PER_MILLI;
+        }
         if (!away.hadPeers && local.peers() > 0) {
             away.hadPeers = true;
             missingNanos = now;

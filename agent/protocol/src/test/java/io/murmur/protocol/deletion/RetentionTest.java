@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that tombstones stay bounded although somebody is always dead. */
+/** Checks that tombstones stay for absent members, and are bounded nevertheless. */
 class RetentionTest {
     static Settings limited(Settings settings, int entries, long memoryBytes) {
         Limits limits = new Limits(512, 16_384, entries, Long.MAX_VALUE, memoryBytes);
@@ -60,23 +61,40 @@ class RetentionTest {
         assertTrue(peak > 60 + 32 && peak <= 60 + 32 + 4 + 2, "tombstones of " + peak + " s");
     }
 
-    /** The dead soon outnumber the live members many times over. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aFullSideOfAPartitionRejectsWritesAndUndoesNoDeletion(int side) {
+        Swarm swarm = Swarm.of(4, limited(Settings.lan(), 100, Long.MAX_VALUE), 52);
+        swarm.put(0, "gone", "x");
+        swarm.run(70 * SECOND);
+        swarm.network().only((from, to) -> from < side == to < side);
+        swarm.delete(0, "gone");
+        IntStream.range(0, 99).forEach(i -> swarm.delete(0, "task/" + i));
+        swarm.run(100 * SECOND);
+        swarm.join(0); // it has never seen the others
+        swarm.run(200 * SECOND);
+        assertEquals(new Outcome.Rejected(WriteRejection.FULL), swarm.put(0, "more", "x"));
+        assertTrue(swarm.history().count(CollectionEvent.KeptForAbsent.class, _ -> true) > 0);
+
+        swarm.network().heal();
+        swarm.run(120 * SECOND);
+
+        assertInstanceOf(Outcome.Written.class, swarm.put(0, "more", "x"));
+        IntStream.range(0, 5).forEach(index -> assertNull(RejoinTest.read(swarm, index, "gone")));
+    }
+
     @Test
-    void underPressureTheSwarmStopsWaitingAndSaysSo() {
-        Settings settings = TestSettings.withRetention(Settings.lan(), 32 * SECOND);
-        Swarm swarm = Swarm.of(2, limited(settings, 200, Long.MAX_VALUE), 52);
+    void forgettingAnAbsentMemberFreesTheRoom() {
+        Swarm swarm = Swarm.of(2, limited(Settings.lan(), 100, Long.MAX_VALUE), 62);
+        swarm.crash(1);
+        IntStream.range(0, 100).forEach(i -> swarm.delete(0, "task/" + i));
+        swarm.run(200 * SECOND);
+        assertEquals(100, swarm.agent(0).state().tombstones());
 
-        assertTrue(churn(swarm, 600, 30) < 100);
+        swarm.act(0, agent -> agent.dismiss(swarm.nowNanos(), Swarm.member(1).id()));
+        swarm.run(80 * SECOND);
 
-        for (int i = 0; i < 60; i++) {
-            swarm.delete(0, "more/" + i);
-        }
-        swarm.run(60 * SECOND);
-        assertTrue(swarm.history()
-                .events(CollectionEvent.CollectedEarly.class)
-                .findAny()
-                .isPresent());
-        assertTrue(swarm.agrees());
+        assertInstanceOf(Outcome.Written.class, swarm.put(0, "more", "x"));
     }
 
     /** The tombstones that it receives put it under pressure too. */
@@ -134,25 +152,30 @@ class RetentionTest {
 
     /** An hour of these tombstones would not fit. */
     @Test
-    void byDefaultTombstonesNeverFillAnAgent() {
+    void byDefaultTombstonesNeverFillASwarmFromWhichNobodyIsAbsent() {
         Swarm swarm = Swarm.of(2, limited(Settings.lan(), 120, Long.MAX_VALUE), 60);
 
-        assertTrue(churn(swarm, 300, 50) < 120 * 15 / 16);
+        for (int second = 0; second < 300; second++) {
+            swarm.delete(0, "task/" + second);
+            swarm.run(SECOND);
+            assertTrue(swarm.agent(1).state().size() < 120 * 15 / 16);
+        }
 
         assertTrue(swarm.agent(1).horizonNanos() < 120 * SECOND);
     }
 
     @Test
-    void anAbsenceWithinTheHorizonIsNoProblem() {
+    void tombstonesThatAnAbsentMemberHasStillMakeRoom() {
         Swarm swarm = Swarm.of(3, limited(Settings.lan(), 120, Long.MAX_VALUE), 61);
-        IntStream.range(0, 110).forEach(i -> swarm.delete(0, "task/" + i));
-        swarm.run(30 * SECOND);
+        IntStream.range(0, 60).forEach(i -> swarm.delete(0, "task/" + i));
+        swarm.run(100 * SECOND);
 
         swarm.crash(2);
-        swarm.run(60 * SECOND);
+        swarm.run(30 * SECOND);
+        IntStream.range(0, 50).forEach(i -> swarm.put(0, "key/" + i, "x"));
+        swarm.run(30 * SECOND);
 
         assertEquals(0, swarm.agent(0).state().tombstones());
-        assertEquals(0, swarm.history().count(CollectionEvent.CollectedEarly.class, _ -> true));
     }
 
     @Test

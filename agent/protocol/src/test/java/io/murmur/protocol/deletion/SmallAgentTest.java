@@ -177,6 +177,8 @@ class SmallAgentTest {
         put(swarm, 0, "monday/", 300);
         swarm.run(70 * SECOND);
         swarm.network().only((from, to) -> from != 2 && to != 2);
+        swarm.run(30 * SECOND);
+        swarm.act(0, agent -> agent.dismiss(swarm.nowNanos(), Swarm.member(2).id()));
         capacity(swarm, ROOM);
         delete(swarm, 0, "monday/", 300);
         for (int part = 0; part < 30; part++) {

@@ -8,7 +8,7 @@ export const REMEDIES = {
   memory: ['Delete unneeded entries, or give all agents more memory (-Xmx in MURMUR_JAVA_OPTS).', ['list']],
   incomplete: ['Give this agent more memory or higher limits, or delete entries at an agent that is ready.', ['doctor']],
   values: ['Start an agent that has the values, or write or delete their keys. If they do not fit, give this agent more memory.', ['doctor']],
-  retention: ['Forget the members and groups that are gone for good, or give all agents more memory.', ['members']],
+  retention: ['Bring back the absent members and groups, forget those that are gone for good, or raise the capacity.', ['members']],
   horizon: ['Give this agent more memory, or delete fewer keys. To accept a short horizon, set gossip.tombstone.', ['doctor']],
   discarded: ['List the values before the deadline. Restore those that were not deleted, and drop the rest.', ['discarded']],
   waiting: ['Wait for the swarm to admit this agent. If that lasts, give the members more CPU.', ['doctor']],

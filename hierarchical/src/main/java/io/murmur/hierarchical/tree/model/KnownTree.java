@@ -3,6 +3,9 @@ package io.murmur.hierarchical.tree.model;
 import io.murmur.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,5 +137,14 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
     /** Returns the directory at a level (1 or higher), or null if it is unknown. */
     public @Nullable Directory directory(int level) {
         return level >= 1 && level <= directories.size() ? directories.get(level - 1) : null;
+    }
+
+    /** Returns the lasting members that lead a group or unit of the chain or the directories. */
+    public LongStream lastingLeaders() {
+        Stream<Descriptor> listed = directories.stream()
+                .flatMap(directory -> IntStream.range(0, directory.size()).mapToObj(directory::at));
+        return Stream.concat(chain.stream(), listed)
+                .filter(group -> !group.isEphemeral() && !group.nodes().isEmpty())
+                .mapToLong(Descriptor::leader);
     }
 }

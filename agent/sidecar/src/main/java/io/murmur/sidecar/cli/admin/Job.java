@@ -1,6 +1,8 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.config.Capacity;
 import io.murmur.config.Config;
+import io.murmur.config.HeapShares;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.cli.base.Failure;
@@ -32,6 +34,9 @@ import java.util.stream.Collectors;
  */
 public record Job(List<String> command, Duration timeout, Descriptors descriptors) {
     private static final Duration READY_POLL = Duration.ofMillis(5);
+    /** An agent applies the swarm's capacity at its next tick, if there is one. */
+    private static final Duration CAPACITY_WAIT = Duration.ofSeconds(2);
+
     private static final Duration LEFTOVERS_GRACE = Duration.ofSeconds(15);
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
@@ -82,6 +87,18 @@ public record Job(List<String> command, Duration timeout, Descriptors descriptor
                 return signal;
             }
             signal.filter(PosixSignal.TSTP::equals).ifPresent(JobControl::stopThisProcess);
+            Capacity swarm = node.budget().swarm();
+            if (node.view().isIncomplete()
+                    && (swarm != null || System.nanoTime() - startNanos > CAPACITY_WAIT.toNanos())) {
+                throw new Failure(
+                        Failure.MISUSE,
+                        "the swarm's entries do not fit, so the command has not run: "
+                                + node.budget().heap()
+                                + (swarm == null
+                                        ? ""
+                                        : ". The swarm's capacity needs a heap of " + HeapShares.mebibytesFor(swarm)
+                                                + " MiB"));
+            }
             if (!timeout.isZero() && System.nanoTime() - startNanos >= timeout.toNanos()) {
                 throw new Failure(
                         Failure.UNREACHABLE,

@@ -110,8 +110,8 @@ record SwarmCheck(
                         + " outgrows it. Raise its heap and any limits that you have set, or lower the capacity to"
                         + " what `murmur capacity` shows there";
             case HORIZON ->
-                "horizon: " + member + " shortens the swarm's horizon for lack of room, so a partition may undo"
-                        + " deletions. Raise its heap and limits, or delete fewer keys";
+                "horizon: " + member + " shortens the swarm's horizon for lack of room, so a stopped member may"
+                        + " discard values. `murmur health` there says whose heap and limits to raise; or delete fewer keys";
         };
     }
 

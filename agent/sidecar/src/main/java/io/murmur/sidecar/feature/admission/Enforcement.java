@@ -98,6 +98,7 @@ public final class Enforcement implements Feature {
         admission.tick();
         expiry.tick();
         cleanUp.tick();
+        admission.forgetRejectionByJob(view.roster());
         troubles.update(view.roster().live() <= 1);
         if (admission.isRequired() && view.roster().dead() > 0) {
             dismissRevoked(view);

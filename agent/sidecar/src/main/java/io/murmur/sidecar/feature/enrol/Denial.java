@@ -21,7 +21,7 @@ enum Denial {
             12,
             null,
             "the issuer has just started, and waits up to 20 s to hear which join tokens are spent or deleted"),
-    CLOCK(13, null, "the clocks of the agent and the issuer differ by more than an hour"),
+    CLOCK(13, null, "the clocks of the agent and the issuer differ by more than an hour, or 15 minutes for a job"),
     RETIRED(14, null, "the agent or its issuer is retired, so new keys take a join token");
 
     /** Its number in a response. */

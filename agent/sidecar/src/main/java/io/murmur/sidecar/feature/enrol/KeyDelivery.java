@@ -31,6 +31,9 @@ record KeyDelivery(
         Supplier<Keyring> keys,
         Supplier<List<Address>> issuers,
         Predicate<Credential> mayReturn) {
+    /** With a clock that is further off, a job would not renew its passport in time. */
+    private static final Duration EPHEMERAL_SKEW = Duration.ofMinutes(15);
+
     /** Returns the datagram to send back, which is never longer than the request, or null for none. */
     @Nullable
     Bytes respond(Address from, Bytes datagram) {
@@ -54,7 +57,8 @@ record KeyDelivery(
             return new JoinResponse.Unknown();
         }
         long nowMillis = trust.clock().millis();
-        long skewMillis = Authority.CLOCK_SKEW.toMillis();
+        JoinTokens.Status token = request.renewed() == null ? issuer.tokenOf(request) : null;
+        long skewMillis = (token != null && token.ephemeral() ? EPHEMERAL_SKEW : Authority.CLOCK_SKEW).toMillis();
         Denial denial = request.millis() < nowMillis - skewMillis || request.millis() > nowMillis + skewMillis
                 ? Denial.CLOCK
                 : issuer.admit(from, request, delegation);

@@ -6,6 +6,7 @@ import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.host.node.MemoryBudget;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
@@ -13,6 +14,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
@@ -26,12 +28,14 @@ public final class CollectionWatch implements Observer, Feature {
 
     private static final Duration HOLD_MIN = Duration.ofHours(1);
 
+    /** Longer than a few rounds of an idle agent. */
+    private static final Duration ROUNDS = Duration.ofSeconds(30);
+
     private final Troubles troubles;
     private final LongSupplier nanoTime;
-    private final long retentionNanos;
     private final Duration shortHorizon;
     private final Queue<CollectionEvent> events = new ConcurrentLinkedQueue<>();
-    private long earlyNanos;
+    private long keptNanos;
     private long shortUntilNanos;
 
     /** The watermark of the last collection. */
@@ -44,9 +48,9 @@ public final class CollectionWatch implements Observer, Feature {
         GossipSettings settings = config.settings().gossip();
         this.troubles = troubles;
         this.nanoTime = nanoTime;
-        this.retentionNanos = settings.tombstoneNanos();
         // A retention that the operator has chosen is no problem, however short.
-        this.shortHorizon = settings.horizonNanos() == 0 ? Duration.ofNanos(retentionNanos / 2) : SHORT_HORIZON;
+        this.shortHorizon =
+                settings.horizonNanos() == 0 ? Duration.ofNanos(settings.tombstoneNanos() / 2) : SHORT_HORIZON;
         this.loggedMillis = settings.horizonNanos() / 1_000_000;
     }
 
@@ -74,8 +78,8 @@ public final class CollectionWatch implements Observer, Feature {
         if (nanoTime.getAsLong() - shortUntilNanos > 0) {
             troubles.clear(Trouble.HORIZON, "the agent no longer shortens the horizon");
         }
-        if (nanoTime.getAsLong() - earlyNanos > retentionNanos) {
-            troubles.clear(Trouble.RETENTION, "tombstones are no longer collected early");
+        if (nanoTime.getAsLong() - keptNanos > ROUNDS.toNanos()) {
+            troubles.clear(Trouble.RETENTION, "tombstones that wait for absent members no longer fill the swarm");
         }
     }
 
@@ -88,15 +92,19 @@ public final class CollectionWatch implements Observer, Feature {
     }
 
     /** The trouble lasts until the horizon has doubled, because steady deletions cause the next collection sooner. */
-    private void onCollectedForRoom() {
+    private void onCollectedForRoom(long peer) {
         Duration horizon = Duration.ofMillis(Math.max(0, System.currentTimeMillis() - Version.millis(collected)));
         if (horizon.compareTo(shortHorizon) < 0) {
             shortUntilNanos = nanoTime.getAsLong() + Math.max(horizon.toNanos(), HOLD_MIN.toNanos());
             troubles.raise(
                     Trouble.HORIZON,
-                    "the agent collects tombstones for lack of room, and has cut the swarm's horizon to "
+                    "the agent collects tombstones for lack of room"
+                            + (peer == 0
+                                    ? ""
+                                    : " at the member " + HexFormat.of().toHexDigits(peer))
+                            + ", and has cut the swarm's horizon to "
                             + describe(horizon)
-                            + ". A longer partition may undo deletions. Raise its heap and limits, or delete fewer"
+                            + ". A member that is stopped for longer may discard values. Raise that agent's heap and limits, or delete fewer"
                             + " keys; to accept a short horizon, set gossip.tombstone");
         }
     }
@@ -122,14 +130,13 @@ public final class CollectionWatch implements Observer, Feature {
                             rescued);
                 }
             }
-            case CollectionEvent.CollectedForRoom() -> onCollectedForRoom();
-            case CollectionEvent.CollectedEarly() -> {
-                earlyNanos = nanoTime.getAsLong();
+            case CollectionEvent.CollectedForRoom(long peer) -> onCollectedForRoom(peer);
+            case CollectionEvent.KeptForAbsent() -> {
+                keptNanos = nanoTime.getAsLong();
                 troubles.raise(
                         Trouble.RETENTION,
-                        "an agent is short of capacity, so tombstones are collected although a member or group is"
-                                + " absent, and a partition may undo deletions: `murmur doctor` names them. Forget those that are"
-                                + " gone for good, or raise the limits");
+                        "the swarm is nearly full, and keeps the tombstones that an absent member or group lacks: "
+                                + MemoryBudget.END_ABSENCE + ", or raise the capacity");
             }
             case CollectionEvent.WatermarkReset(long watermark) ->
                 LOG.log(

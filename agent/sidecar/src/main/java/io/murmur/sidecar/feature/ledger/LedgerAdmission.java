@@ -12,12 +12,13 @@ import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.feature.admission.PassportAdmission;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.util.function.BooleanSupplier;
 
 /**
- * Binds the ledger's TLS keys to agents, and admits to the ledger the agents that gossip admits.
+ * Binds the ledger's TLS keys to agents, and admits to the ledger the lasting agents that gossip admits.
  * <pre>
  * proof   the agent's seal of the TLS key (96 bytes), its credential
  * </pre>
@@ -72,9 +73,11 @@ final class LedgerAdmission implements LedgerIdentity {
             node.refuse(Refused.UNKNOWN, Refusal.IMPERSONATION);
             return "its TLS key is not its own";
         }
-        Refusal refusal = admission.check(key, proof.part(OwnerKey.SEAL_BYTES, proof.length() - OwnerKey.SEAL_BYTES));
+        Bytes presented = proof.part(OwnerKey.SEAL_BYTES, proof.length() - OwnerKey.SEAL_BYTES);
+        Refusal refusal = admission.check(key, presented);
         if (refusal == null) {
-            return "";
+            Credential credential = Credential.read(presented); // the port trusts every peer like a replica
+            return credential != null && credential.isEphemeral() ? "its passport is ephemeral" : "";
         }
         node.refuse(id, refusal);
         return switch (refusal) {

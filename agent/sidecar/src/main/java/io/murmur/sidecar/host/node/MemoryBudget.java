@@ -5,6 +5,7 @@ import io.murmur.config.HeapShares;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.host.store.Store;
+import io.murmur.sidecar.os.health.Trouble;
 import java.lang.System.Logger;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Applies the swarm's capacity to an agent's writes, and divides the heap that its entries leave. Thread-safe. */
 public final class MemoryBudget {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.node.MemoryBudget");
+
+    /** The remedy if tombstones stay for an absent member. */
+    public static final String END_ABSENCE =
+            "bring back the absent members that `murmur doctor` names, or `murmur forget` those that are gone for good";
 
     private final Node node;
     private final Store store;
@@ -60,6 +65,9 @@ public final class MemoryBudget {
         // Below 7/8 another limit was reached, and beyond a lowered one a sixteenth is not enough.
         if (fill() < 7 / 8.0 || live > 1 || (deleted >= 1 / 16.0 && live > 15 / 16.0)) {
             return "delete entries";
+        }
+        if (!node.troubles().reason(Trouble.RETENTION).isEmpty()) {
+            return "deleted keys take room until every member knows of them: " + END_ABSENCE;
         }
         return deleted >= 1 / 16.0
                 ? "wait about a minute (or gossip.tombstone, if set) until deleted keys are collected"

@@ -53,7 +53,7 @@ record NodeObservers(
         all.addAll(requests.observers());
         all.add(network);
         all.add(patterns);
-        all.add(new ClockTrouble(troubles));
+        all.add(new ClockTrouble(troubles, config.ephemeral()));
         all.add(new TopologyTrouble(troubles, config.hierarchical()));
         all.add(identity);
         all.add(address);

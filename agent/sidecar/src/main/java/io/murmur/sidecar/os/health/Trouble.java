@@ -18,7 +18,7 @@ public enum Trouble {
     INCOMPLETE(false),
     /** The agent lacks large values that no peer supplies, or that do not fit. */
     VALUES(true),
-    /** The swarm is short of capacity, and has collected tombstones that an absent member or group may lack. */
+    /** The swarm is nearly full, and keeps tombstones that an absent member or group lacks. */
     RETENTION(true),
     /** The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. */
     HORIZON(true),

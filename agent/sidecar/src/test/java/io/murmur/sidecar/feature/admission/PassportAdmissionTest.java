@@ -13,6 +13,9 @@ import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.host.store.Store;
@@ -112,6 +115,19 @@ class PassportAdmissionTest {
         }
         now = now.minus(Duration.ofDays(1));
         assertEquals(Refusal.INVALID_PASSPORT, admission.check(ada.publicKey(), passport), "not valid yet");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyALastingMembersRefusalMakesALoneServerUnready(boolean byJob) throws IOException {
+        SwarmFile.PASSPORT.replace(file(), issue(store.owner()));
+        PassportAdmission admission = start("passport");
+        Member peer = new Member(1, new Address(0, 1, 7946), Member.following(-1, byJob), Status.DEAD, "peer");
+
+        admission.refusedBy(peer.address(), Refusal.INVALID_PASSPORT);
+        admission.forgetRejectionByJob(Roster.of(List.of(peer)));
+
+        assertEquals(byJob, trouble(admission, true).isEmpty());
     }
 
     @Test

@@ -117,6 +117,17 @@ class JoiningTest {
         assertFails(Reason.MALFORMED, issuer.invite(1), world.clock, Duration.ZERO);
     }
 
+    @Test
+    void aJobWhoseClockWouldMissTheRenewalIsToldSo() throws IOException {
+        JoinToken token = JoinToken.of(newKey(), world.trust.authority(), JoinToken.NO_END, List.of(address))
+                .asEphemeral();
+        assertNotNull(issuer.tokens.add(token.terms(world.trust.authority(), 9), world.clock.millis()));
+
+        InstantSource behind = InstantSource.offset(world.clock, Duration.ofMinutes(-20));
+        assertFails(Reason.CLOCK, token, behind, Duration.ofMillis(500));
+        assertNotNull(join(token, InstantSource.offset(world.clock, Duration.ofMinutes(-10)), LONG));
+    }
+
     @Tag("slow")
     @Test
     void theEndOfTheWaitNamesItsCause() throws IOException {

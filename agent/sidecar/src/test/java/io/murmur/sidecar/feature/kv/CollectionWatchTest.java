@@ -38,8 +38,19 @@ class CollectionWatchTest {
     void aHorizonIsShortBelowADayUnlessItIsChosen(String tombstone, Duration age, boolean isShort) {
         CollectionWatch watch = watch(tombstone);
         collect(watch, age);
-        watch.event(new CollectionEvent.CollectedForRoom());
+        watch.event(new CollectionEvent.CollectedForRoom(0));
         assertEquals(isShort, isShortAfter(watch, Duration.ZERO));
+    }
+
+    @Test
+    void tombstonesThatWaitForAMemberAreAProblemWithARemedyWhileThatLasts() {
+        CollectionWatch watch = watch("auto");
+        watch.event(new CollectionEvent.KeptForAbsent());
+        assertFalse(isShortAfter(watch, Duration.ZERO));
+        assertTrue(troubles.reason(Trouble.RETENTION).contains("murmur forget"));
+
+        assertFalse(isShortAfter(watch, Duration.ofMinutes(1)));
+        assertTrue(troubles.active().isEmpty());
     }
 
     @Test
@@ -55,7 +66,7 @@ class CollectionWatchTest {
     void theProblemLastsUntilTheHorizonHasDoubledAndAtLeastAnHour(Duration age, Duration lasts) {
         CollectionWatch watch = watch("auto");
         collect(watch, age);
-        watch.event(new CollectionEvent.CollectedForRoom());
+        watch.event(new CollectionEvent.CollectedForRoom(0));
         assertTrue(isShortAfter(watch, Duration.ZERO));
         assertTrue(isShortAfter(watch, lasts));
         assertFalse(isShortAfter(watch, Duration.ofMinutes(5)));

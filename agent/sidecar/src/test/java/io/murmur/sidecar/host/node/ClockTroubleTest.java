@@ -12,9 +12,16 @@ import org.junit.jupiter.api.Test;
 
 class ClockTroubleTest {
     @Test
+    void aJobWithAWrongClockStaysReady() {
+        Troubles troubles = new Troubles();
+        new ClockTrouble(troubles, true).event(new ClockChanged(ClockChange.DIFFERS, 600_000_000_000L));
+        assertTrue(troubles.ready());
+    }
+
+    @Test
     void aClockThatAppearsAheadMayBeNetworkDelay() {
         Troubles troubles = new Troubles();
-        new ClockTrouble(troubles).event(new ClockChanged(ClockChange.DIFFERS, 8_000_000_000L));
+        new ClockTrouble(troubles, false).event(new ClockChanged(ClockChange.DIFFERS, 8_000_000_000L));
 
         String reason = troubles.reason(Trouble.CLOCK);
         assertTrue(reason.contains("8.0 s ahead of") && reason.contains("network"), reason);
@@ -23,7 +30,7 @@ class ClockTroubleTest {
     @Test
     void anAgentWithASkewedClockIsNotReadyAndReportsTheSkew() {
         Troubles troubles = new Troubles();
-        ClockTrouble clock = new ClockTrouble(troubles);
+        ClockTrouble clock = new ClockTrouble(troubles, false);
         clock.event(new ClockChanged(ClockChange.SET, -120_000_000_000L));
         assertTrue(troubles.ready());
         clock.event(new ClockChanged(ClockChange.DIFFERS, -120_000_000_000L));
