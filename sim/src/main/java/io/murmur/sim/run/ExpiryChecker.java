@@ -27,8 +27,8 @@ final class ExpiryChecker implements Expectation {
     private static final String KEPT = "an end deletes no later write";
     private static final String ERASED = "ended values are erased";
 
-    /** An agent may receive a key shortly before its expiry record. */
-    private static final int ROUNDS_MAX = 3;
+    /** The timer of an expiry may fire just after the check. */
+    private static final int ROUNDS_MAX = 1;
 
     /** An agent that is slow, has just resumed or has a skewed clock may be late by the maximum clock drift. */
     private static final int SKEWED_ROUNDS_MAX = 60;

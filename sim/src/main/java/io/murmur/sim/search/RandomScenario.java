@@ -105,9 +105,11 @@ public final class RandomScenario {
     }
 
     private static Map<String, Object> data(long seed, Space space) {
-        return new Draws(seed ^ 0xB16).chance(1 / 3.0)
-                ? ReplacementScenario.draw(seed, space)
-                : DataScenario.draw(seed, space);
+        Draws kind = new Draws(seed ^ 0xB16);
+        if (kind.chance(1 / 3.0)) {
+            return ReplacementScenario.draw(seed, space);
+        }
+        return kind.chance(1 / 8.0) ? LeaseScenario.draw(seed, space) : DataScenario.draw(seed, space);
     }
 
     /** Options may contradict what a special kind of scenario needs. */
@@ -304,6 +306,9 @@ public final class RandomScenario {
         boolean expires = draws.chance(0.15);
         if (expires) {
             workload.putAll(keys("ending", 0.5, "ttlMillis", draws.oneOf(2_000, 20_000)));
+            if (!large && agents < 40) {
+                workload.put("valueBytesMax", extras.oneOf(0, 1_500));
+            }
         }
         if (draws.chance(0.3)) {
             workload.put("merging", keys("perRound", 1, "exact", faults.losesNothing()));

@@ -151,6 +151,7 @@ final class DatagramHandler {
         boolean valid = switch (datagram.family(index)) {
             case Family.CALL -> agent.calls().receive(datagram.sender(), reply.to(), body(index, datagram));
             case Family.ROOM -> agent.deletions().onRoom(datagram.sender(), FullRepair.room(body(index, datagram)));
+            case Family.EXPIRY -> true; // read with its entry
             case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body(index, datagram)), datagram, reply);
             case Family.STABLE -> StableState.receive(agent.gossip(), body(index, datagram), datagram, reply);
             case Family.COPY ->

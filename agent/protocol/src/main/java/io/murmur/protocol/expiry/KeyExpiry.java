@@ -89,6 +89,11 @@ final class KeyExpiry implements Trie.Leaf {
         return recordEntry.owner();
     }
 
+    /** Returns whether this is the expiry of an older version of the key than another. */
+    boolean precedes(KeyExpiry other) {
+        return fields.version() < other.fields.version();
+    }
+
     /** Returns whether an entry has replaced the expiring one. */
     boolean isReplacedBy(@Nullable Entry held) {
         return held != null && held.version() >= fields.version();

@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
+import io.murmur.protocol.wire.ExpiryMark;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,18 +81,12 @@ public final class Fragments {
      * Sends one window of fragments, or as many as the send budget allows; the peer requests the rest. A request for
      * offset 0 gets only the first fragment, because it may have gone to several peers.
      */
-    static void send(Entry entry, int offset, @Nullable CreationContext context, Reply reply) {
-        if (offset == 0) {
-            if (reply.acceptsEntries()) {
-                reply.add(first(entry, context));
-            }
-            return;
-        }
+    static void send(Entry entry, boolean expires, int offset, @Nullable CreationContext context, Reply reply) {
         byte[] bytes = entry.encode();
-        int at = offset;
-        for (int sent = 0; at < bytes.length && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
-            reply.add(fragment(entry, bytes, at, null));
-            at += Reassembly.PART_BYTES;
+        int end = Math.min(bytes.length, offset == 0 ? 1 : offset + Reassembly.WINDOW * Reassembly.PART_BYTES);
+        for (int at = offset; at < end && reply.acceptsEntries(); at += Reassembly.PART_BYTES) {
+            Message fragment = fragment(entry, bytes, at, at == 0 ? context : null);
+            reply.addTogether(expires ? List.of(ExpiryMark.of(entry), fragment) : List.of(fragment));
         }
     }
 

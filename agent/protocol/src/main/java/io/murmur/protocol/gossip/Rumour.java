@@ -3,6 +3,7 @@ package io.murmur.protocol.gossip;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.ExpiryMark;
 import org.jspecify.annotations.Nullable;
 
 /** An entry that is still being gossiped; a node of the linked list in {@link RumourQueue}. */
@@ -38,7 +39,7 @@ final class Rumour {
             }
             datagram.push(hops + 1, record, null);
         }
-        return datagram.push(hops + 1, entry, context);
+        return datagram.push(hops + 1, entry, expiryRecord, context);
     }
 
     /** Returns the expiry record that is pushed in one datagram with the entry, or null. */
@@ -58,6 +59,7 @@ final class Rumour {
         return roundsSent == 0
                 && hops < hopsInline
                 && datagram.acceptsEntries()
-                && DatagramWriter.pushBytes(entry, context) < datagram.capacity();
+                && DatagramWriter.pushBytes(entry, context) + (expiryRecord == null ? 0 : ExpiryMark.BYTES)
+                        < datagram.capacity();
     }
 }

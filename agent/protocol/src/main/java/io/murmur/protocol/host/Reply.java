@@ -127,11 +127,12 @@ public final class Reply {
                 || DatagramWriter.pushBytes(entry, context) >= datagram().capacity()) {
             return false;
         }
-        if (datagram().push(hops, entry, context)) {
+        Entry record = local().expiryRecord(entry);
+        if (datagram().push(hops, entry, record, context)) {
             return true;
         }
         flush();
-        return acceptsEntries() && datagram().push(hops, entry, context);
+        return acceptsEntries() && datagram().push(hops, entry, record, context);
     }
 
     /**

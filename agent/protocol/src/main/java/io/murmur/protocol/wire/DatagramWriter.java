@@ -28,6 +28,9 @@ public final class DatagramWriter {
     private boolean carriesEntries;
     private boolean namesEntries;
 
+    /** The key prefix of the datagram's last entry, or 0. */
+    private long lastPushed;
+
     // the last run, which is still open if it ends at the position
     private byte[] firstSeal = EMPTY;
     private byte[] lastSeal = EMPTY;
@@ -61,6 +64,7 @@ public final class DatagramWriter {
         position = start + DatagramLayout.HEADER_BYTES;
         needsRoot = false;
         runEnd = -1;
+        lastPushed = 0;
         acceptsEntries = true;
         carriesEntries = false;
         namesEntries = false;
@@ -186,6 +190,15 @@ public final class DatagramWriter {
         return pushBytes(entry) + (context == null ? 0 : CreationContext.BYTES);
     }
 
+    /** Appends an entry that may have an expiry record. Unless that is the message before it, it gets a mark. */
+    public boolean push(int hops, Entry entry, @Nullable Entry record, @Nullable CreationContext context) {
+        boolean needsMark = record != null && record.key().prefix() != lastPushed;
+        if (needsMark && (!acceptsEntries || remaining() < ExpiryMark.BYTES + pushBytes(entry, context))) {
+            return false;
+        }
+        return (!needsMark || write(ExpiryMark.of(entry))) && push(hops, entry, context);
+    }
+
     /**
      * Appends an entry, or returns false if it does not fit. The creation context is omitted only if an empty datagram
      * could not fit both.
@@ -206,6 +219,7 @@ public final class DatagramWriter {
         entry.encode(bytes, position);
         position += length;
         trace(attached);
+        lastPushed = entry.key().prefix();
         carriesEntries = true;
         flagUpdates();
         return true;
@@ -230,6 +244,7 @@ public final class DatagramWriter {
         lastSeal = seal;
         position = SealedRun.writeHashes(firstSeal, seal, bytes, hashesAt);
         runEnd = position;
+        lastPushed = entry.key().prefix();
         carriesEntries = true;
         flagUpdates();
         return true;

@@ -19,6 +19,7 @@ import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.ExpiryMark;
 import io.murmur.protocol.wire.Message;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -188,6 +189,12 @@ final class Multicast {
                 Entry held = local.state().get(push.entry().key());
                 if (held != null && held.equals(push.entry()) && admits(held, carry, datagram.sender())) {
                     runWithGroupShare(load(held, push), carry);
+                } else if ((held == null || push.entry().supersedes(held)) && ExpiryMark.isIn(datagram, push.entry())) {
+                    Entry entry = push.entry(); // it waits for its record
+                    await(
+                            new Message.Offer(entry.key().prefix(), entry.version(), entry.owner()),
+                            carry,
+                            datagram.sender());
                 }
             } else if (message instanceof Message.Offer offer) {
                 entries++;

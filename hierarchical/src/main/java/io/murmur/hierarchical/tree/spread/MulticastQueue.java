@@ -11,6 +11,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.ExpiryMark;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -233,8 +234,11 @@ final class MulticastQueue {
             }
             if (carry == null && !OutgoingBatch.fits(entry)) {
                 // an offer would only trigger another request that exceeds the budget
-                datagram.write(Fragments.first(entry, load.context()));
-            } else if (!OutgoingBatch.fits(entry) || !datagram.push(load.hops() + 1, entry, load.context())) {
+                if (load.expiryRecord() == null || datagram.write(ExpiryMark.of(entry))) {
+                    datagram.write(Fragments.first(entry, load.context()));
+                }
+            } else if (!OutgoingBatch.fits(entry)
+                    || !datagram.push(load.hops() + 1, entry, load.expiryRecord(), load.context())) {
                 datagram.offer(entry.key().prefix(), entry.version(), entry.owner());
             }
         }
