@@ -30,7 +30,7 @@ final class Detours {
     /** The failed tests in a row after which a detour is given up. Every second one changes the third agent. */
     private static final int MISSES_MAX = 8;
 
-    /** A working detour is tested in one tick of this many. */
+    /** A working detour is tested in one tick of this many, and only after a use, because a large swarm has many. */
     private static final int CALM_TICKS = 4;
 
     private static final int UNUSED_TICKS_MAX = 240;
@@ -174,9 +174,9 @@ final class Detours {
                         || detour.misses >= MISSES_MAX
                         || detour.unusedTicks++ >= (detour.stage == Stage.TAKEN ? UNUSED_TICKS_MAX : 2 * MISSES_MAX));
         detours.forEach((peer, detour) -> {
+            boolean due = detour.unusedTicks <= CALM_TICKS && ++detour.ticks % CALM_TICKS == 0;
             if (detour.stage == Stage.TRIAL
-                    || (detour.stage == Stage.TAKEN
-                            && (detour.misses > 0 || detour.directHits > 0 || ++detour.ticks % CALM_TICKS == 0))) {
+                    || (detour.stage == Stage.TAKEN && (detour.misses > 0 || detour.directHits > 0 || due))) {
                 test(peer, detour);
             }
         });
