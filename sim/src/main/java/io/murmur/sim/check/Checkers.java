@@ -26,7 +26,7 @@ public final class Checkers {
         this.bounds = bounds;
         this.cheap = List.copyOf(cheap);
         GossipSettings gossip = bounds.settings().gossip();
-        comparing.add(new MonotonicVersionChecker(gossip));
+        comparing.add(new MonotonicVersionChecker(gossip, removals));
         comparing.add(new DurabilityChecker(gossip, removals));
         if (agentsStart) {
             comparing.add(new ReadinessChecker(gossip));

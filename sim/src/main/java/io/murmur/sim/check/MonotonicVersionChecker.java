@@ -6,7 +6,6 @@ import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Invariant 1: between restarts, a key's version at an agent never decreases. An entry may disappear only if:
  * <ul>
  * <li>a newer entry replaces it,
- * <li>it has scope group, and so stays behind when the agent or its owner changes groups; it may return with the
- *     same value before the next check, and a fact with any value,
+ * <li>it has scope group, and so stays behind when the agent or its owner changes groups; a fact that
+ *     the agent has dropped may return in an older version before the next check,
  * <li>the agent's watermark covers it; {@link DurabilityChecker} judges such a value,
  *   <li>the agent's clock has just been set back: since the last check, it may have received a newer entry and dropped
  *       that as too far ahead, or
@@ -35,12 +34,14 @@ public final class MonotonicVersionChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("versions never go back");
     private final Set<Transition> known = new HashSet<>();
     private final GossipSettings settings;
+    private final Removals removals;
     private @Nullable Object[] processes = new Object[0];
     private @Nullable State[] states = new State[0];
     private long[] groups = new long[0];
     private long[] clockMillis = new long[0];
 
-    public MonotonicVersionChecker(GossipSettings settings) {
+    public MonotonicVersionChecker(GossipSettings settings, Removals removals) {
+        this.removals = removals;
         this.settings = settings;
     }
 
@@ -87,9 +88,7 @@ public final class MonotonicVersionChecker implements Checker {
         now.trie().forEachMissing(before.trie(), entry -> {
             Entry held = now.get(entry.key());
             boolean collected = entry.version() <= view.watermark(agent);
-            boolean refetched = held != null
-                    && held.kind() == Kind.INLINE
-                    && (Arrays.equals(held.value(), entry.value()) || FactNames.of(entry) != null);
+            boolean refetched = removals.hasDroppedFacts(agent) && FactNames.of(entry) != null;
             boolean regrouped = (held == null || moved || refetched) && entry.scope() == Scope.GROUP;
             boolean corrected = held != null
                     && Version.millis(entry.version()) - Version.millis(held.version())

@@ -1,5 +1,6 @@
 package io.murmur.sim.check;
 
+import io.murmur.hierarchical.query.facts.FactEvent;
 import io.murmur.protocol.handover.Confirmed;
 import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.CollectionEvent;
@@ -7,6 +8,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ public final class Removals {
     private final Map<Integer, List<Entry>> tombstones = new HashMap<>();
     private final Map<Integer, List<Entry>> saved = new HashMap<>();
 
+    private final BitSet droppedFacts = new BitSet();
     private final Map<Integer, List<Entry>> atRisk = new HashMap<>();
     private final List<Long> confirmed = new ArrayList<>();
 
@@ -49,7 +52,17 @@ public final class Removals {
             report(agent, report);
         } else if (event instanceof Confirmed result && result.copies() > 0) {
             confirm(result.number());
+        } else if (event instanceof FactEvent.Dropped) {
+            dropFacts(agent);
         }
+    }
+
+    private synchronized void dropFacts(int agent) {
+        droppedFacts.set(agent);
+    }
+
+    synchronized boolean hasDroppedFacts(int agent) {
+        return droppedFacts.get(agent);
     }
 
     private synchronized void confirm(long write) {
@@ -87,6 +100,7 @@ public final class Removals {
     public synchronized void clear() {
         tombstones.clear();
         saved.clear();
+        droppedFacts.clear();
         confirmed.clear();
     }
 }

@@ -18,6 +18,7 @@ import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.footprint.Footprint;
 import io.murmur.sim.footprint.FootprintMeter;
 import io.murmur.sim.scenario.Operation;
+import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.voting.census.CensusEvent;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ public final class Operations {
      * @param firstWrite the workload's first write, or null if there is none yet
      */
     public boolean start(@Nullable Entry firstWrite) {
-        if (!scenario.hasFixedPopulation()) {
+        if (!scenario.hasFixedPopulation() || scenario.faults().stream().anyMatch(Fault.Partition.class::isInstance)) {
             truth.update().stream().forEach(facts::publishInitial);
             lookups.onFaults();
         }

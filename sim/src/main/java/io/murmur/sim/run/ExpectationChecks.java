@@ -95,6 +95,7 @@ final class ExpectationChecks {
         this.largeValues = scenario.workload().hasLargeValues() ? new LargeValueCheck(scenario, swarm, injector) : null;
         follow(largeValues);
         follow(health);
+        follow(health == null ? null : LostGroupCheck.of(scenario, swarm));
         follow(audit == null ? null : new Audited(audit, swarm));
         follow(new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax()));
         follow(recovery);

@@ -84,8 +84,8 @@ class CheckersTest {
     }
 
     /** Rounds of 200 ms and a maximum drift of 10 s. */
-    private static Checker versions() {
-        return new MonotonicVersionChecker(Settings.lan().gossip());
+    private Checker versions() {
+        return new MonotonicVersionChecker(Settings.lan().gossip(), removals);
     }
 
     /** No peer accepts a version too far in the future, so an agent with a skewed clock corrects it. */

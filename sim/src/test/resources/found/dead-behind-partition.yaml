@@ -1,0 +1,13 @@
+# One side of a partition may list an agent as dead that has refuted this on the other side.
+agents: 5
+bootstrap: resting
+topology: hierarchical
+fanout: 0
+seed: 1600258
+roundsMax: 1000
+operations:
+  - {kind: members, at: [700, 710, 720, 730, 740, 750]}
+faults:
+  - {kind: pause, from: 156, to: 506, count: 1}
+  - {kind: partition, from: 190, to: 760, share: 0.33}
+expectations: {heldByAllLive: false, omittedRoundsMax: 25}
