@@ -4,10 +4,10 @@ bootstrap: resting
 topology: hierarchical
 fanout: 0
 seed: 1600258
-roundsMax: 1000
+roundsMax: 1200
 operations:
-  - {kind: members, at: [700, 710, 720, 730, 740, 750]}
+  - {kind: members, at: 1021, agent: 3}
 faults:
   - {kind: pause, from: 156, to: 506, count: 1}
-  - {kind: partition, from: 190, to: 760, share: 0.33}
+  - {kind: partition, from: 190, to: 1020, share: 0.33}
 expectations: {heldByAllLive: false, omittedRoundsMax: 25}

@@ -23,6 +23,7 @@ public final class Removals {
     private final BitSet droppedFacts = new BitSet();
     private final Map<Integer, List<Entry>> atRisk = new HashMap<>();
     private final List<Long> confirmed = new ArrayList<>();
+    private final BitSet additions = new BitSet();
 
     /** The values that clients wrote with a lifetime, by key. */
     private final Map<Hash, List<Expiring>> expiring = new HashMap<>();
@@ -66,7 +67,16 @@ public final class Removals {
     }
 
     private synchronized void confirm(long write) {
-        confirmed.add(write);
+        if (write < 0) {
+            additions.set((int) ~write);
+        } else {
+            confirmed.add(write);
+        }
+    }
+
+    /** Returns whether a job has called its addition saved. Its number is the complement of the job's index. */
+    public synchronized boolean hasConfirmedAddition(int job) {
+        return additions.get(job);
     }
 
     /** Returns the numbers of the writes that agents have called saved. */

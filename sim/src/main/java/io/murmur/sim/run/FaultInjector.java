@@ -86,7 +86,7 @@ final class FaultInjector implements Rollouts.Actions {
                                 || (fault instanceof Fault.Sleep sleep && sleep.moved())),
                 scenario.faults().stream().anyMatch(Fault.Replace.class::isInstance));
         this.rollouts = new Rollouts(swarm);
-        this.jobs = new JobDriver(scenario, swarm, falseDeaths);
+        this.jobs = new JobDriver(scenario, swarm, falseDeaths, monitors.removals());
         this.transientFaults = new TransientFaults(swarm);
         this.adversary = new Adversary(swarm);
         this.joined = scenario.agents();

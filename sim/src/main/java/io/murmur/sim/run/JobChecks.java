@@ -40,8 +40,6 @@ final class JobChecks implements Expectation {
     private static final int COMPARED_MAX = 100;
     /** The last jobs may take twice as long as the first until they are ready, and this much longer. */
     private static final int READY_SLACK_ROUNDS = 10;
-    /** An addition that is this old has reached a lasting agent. */
-    private static final int SPREAD_ROUNDS = 50;
 
     private final Scenario scenario;
     private final Swarm swarm;
@@ -150,8 +148,8 @@ final class JobChecks implements Expectation {
             if (scenario.jobs().entries() == 0) { // small ones may never be ready
                 checkJoining(all);
             }
-            lasting().limit(1).forEach(index -> checkCounter(index, all));
         }
+        lasting().limit(1).forEach(index -> checkCounter(index, all));
         return all;
     }
 
@@ -168,7 +166,7 @@ final class JobChecks implements Expectation {
         }
     }
 
-    /** The addition of a killed job may be lost with it. */
+    /** An addition may be lost only if it was not acknowledged, or with all disks that had it. */
     private void checkCounter(int index, List<Violation> all) {
         if (!scenario.jobs().adds()) {
             return;
@@ -180,12 +178,17 @@ final class JobChecks implements Expectation {
                 .longValue();
         long most = jobs.all().stream().filter(job -> job.share != null).count();
         long least = jobs.all().stream()
-                .filter(job -> job.share != null && (!job.killed || job.stopRound - job.readyRound > SPREAD_ROUNDS))
+                .filter(job -> job.holders != null
+                        && (job.holders.isEmpty() || job.holders.stream().anyMatch(this::hasDisk)))
                 .count();
         if (sum < least || sum > most) {
             String what = "agent " + index + " reads " + sum + ", and not " + least + " to " + most;
             all.add(new Violation(ADDED, swarm.rounds(), what));
         }
+    }
+
+    private boolean hasDisk(int index) {
+        return swarm.running(index) && swarm.diskLosses(index) == 0;
     }
 
     /** Returns the median rounds until ready of the first tenth of some jobs. */

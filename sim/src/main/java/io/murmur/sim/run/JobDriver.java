@@ -7,6 +7,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.State;
+import io.murmur.sim.check.Removals;
 import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Scenario;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and ends a scenario's jobs. They take the places after those of the lasting agents, each its own. */
@@ -23,11 +25,13 @@ final class JobDriver {
     private static final long PURPOSE = 0x10B5;
     private static final long LIFETIME = 1;
     private static final long KILLED = 2;
+    private static final int RETRY_ROUNDS = 25;
 
     private final JobPlan plan;
     private final Swarm swarm;
     private final SeededChoice choice;
     private final FalseDeaths falseDeaths;
+    private final Removals removals;
     /** The audit of data examines stopped agents too. */
     private final boolean releases;
 
@@ -48,13 +52,18 @@ final class JobDriver {
         @Nullable
         Hash share;
 
+        /** The lasting agents that had that share when the addition was acknowledged; null until then. */
+        @Nullable
+        List<Integer> holders;
+
         private Job(int index, int startRound) {
             this.index = index;
             this.startRound = startRound;
         }
     }
 
-    JobDriver(Scenario scenario, Swarm swarm, FalseDeaths falseDeaths) {
+    JobDriver(Scenario scenario, Swarm swarm, FalseDeaths falseDeaths, Removals removals) {
+        this.removals = removals;
         this.plan = scenario.jobs();
         this.swarm = swarm;
         this.choice = new SeededChoice(swarm, PURPOSE);
@@ -97,6 +106,14 @@ final class JobDriver {
         if (job.readyRound < 0 && agent.lifecycle() == Lifecycle.READY && swarm.isReady(job.index)) {
             job.readyRound = round;
         }
+        Hash share = job.share;
+        if (share != null && job.holders == null && removals.hasConfirmedAddition(job.index)) {
+            job.holders = IntStream.range(0, swarm.lasting())
+                    .filter(index -> swarm.agent(index) instanceof Agent peer
+                            && peer.state().get(share) != null)
+                    .boxed()
+                    .toList();
+        }
         boolean due = round >= job.endRound;
         if (agent.lifecycle() == Lifecycle.LEFT) {
             stop(job, round);
@@ -106,7 +123,10 @@ final class JobDriver {
         } else if (due) {
             falseDeaths.expect(job.index);
             swarm.leave(job.index); // again in each round, because a paused agent misses it
-        } else if (plan.adds() && job.readyRound >= 0 && job.share == null) {
+        } else if (plan.adds()
+                && job.readyRound >= 0
+                && job.holders == null
+                && (share == null || (round - job.readyRound) % RETRY_ROUNDS == 0)) {
             swarm.command(job.index, _ -> add(job, agent));
         }
     }
@@ -118,9 +138,13 @@ final class JobDriver {
     private void add(Job job, Agent agent) {
         MergingValues values = MergingValues.of(agent);
         State before = agent.state();
-        if (values.add(agent, swarm.nowNanos(), JobPlan.COUNTER, 1, null) instanceof AddOutcome.Added) {
+        AddOutcome outcome = values.add(agent, swarm.nowNanos(), JobPlan.COUNTER, 1, "task");
+        if (outcome instanceof AddOutcome.Added) {
             values.flush(agent, swarm.nowNanos());
             before.trie().forEachMissing(agent.state().trie(), written -> job.share = written.key());
+        }
+        if (outcome instanceof AddOutcome.Added || outcome instanceof AddOutcome.Repeated) {
+            agent.confirmations(swarm.nowNanos()).confirmAll(~job.index);
         }
     }
 

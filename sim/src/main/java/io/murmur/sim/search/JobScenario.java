@@ -19,6 +19,9 @@ final class JobScenario {
     /** By then the swarm has noticed every absence. */
     private static final int FORGET_AFTER_ROUNDS = 400;
 
+    /** Such a job returns from the longest partition, after which its counter has been folded. */
+    private static final int OUTLASTING_ROUNDS = 600;
+
     private static final int CHURN_ROUNDS = 500;
     private static final int SMALL_ENTRIES = 60;
     private static final int OMITTED_ROUNDS = 25;
@@ -85,12 +88,13 @@ final class JobScenario {
     private int jobs(Map<String, Object> jobs, int from) {
         int rounds = draws.oneOf(1, 20, 100, 400);
         int to = from + rounds - 1;
-        int lifetime = draws.oneOf(1, 10, 50, 150);
-        int longest = lifetime * draws.oneOf(1, 1, 2);
+        boolean adds = draws.chance(0.3);
+        int lifetime = adds && draws.chance(0.3) ? OUTLASTING_ROUNDS : draws.oneOf(1, 10, 50, 150);
+        int longest = Math.min(OUTLASTING_ROUNDS, lifetime * draws.oneOf(1, 1, 2));
         jobs.putAll(keys("perRound", (double) draws.size(3, JOBS_MAX) / rounds, "from", from, "to", to));
         jobs.putAll(keys("lifetimeRounds", lifetime, "lifetimeRoundsMax", longest));
         jobs.putAll(keys("killed", draws.oneOf(0, 50, 50, 100, 100) / 100.0));
-        jobs.putAll(keys("adds", draws.chance(0.3), "apart", draws.chance(0.5)));
+        jobs.putAll(keys("adds", adds, "apart", draws.chance(0.5)));
         if (draws.chance(0.4)) {
             longest = 1 + draws.below(longest);
             jobs.put("endAt", to + longest);

@@ -14,7 +14,7 @@ public sealed interface AddOutcome {
     /** The agent has counted an addition with this id, but with another amount. */
     record IdReused(long amount) implements AddOutcome {}
 
-    /** The first attempt of this retry may have counted, under an id that the agent has lost since. */
+    /** The first attempt of this retry may have counted: the agent has lost its id since, or is a job and was cut off. */
     record Unknown() implements AddOutcome {}
 
     /** The name belongs to a value of another kind. */

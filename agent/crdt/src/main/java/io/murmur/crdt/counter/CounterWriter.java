@@ -87,8 +87,13 @@ public final class CounterWriter {
         Receipt receipt =
                 id == null ? null : Receipt.of(name, id, amount, local.tools().hasher());
         Long counted = receipt == null ? null : receipts.amountOf(receipt);
-        if (counted != null) {
-            return counted == amount ? new AddOutcome.Repeated(own.total()) : new AddOutcome.IdReused(counted);
+        if (counted != null && counted != amount) {
+            return new AddOutcome.IdReused(counted);
+        }
+        if (receipt != null && counted != null) {
+            // Readers ignore a short share that came after its subtotal, which does not say whose shares it includes.
+            boolean late = agent.confirmations(local.nowNanos()).wasLateSince(receipts.shortNanos(receipt));
+            return late ? new AddOutcome.Unknown() : new AddOutcome.Repeated(own.total());
         }
         if (!receipts.isCompleteSince(firstNanos)) {
             return new AddOutcome.Unknown();
@@ -115,7 +120,7 @@ public final class CounterWriter {
             return new AddOutcome.Rejected(reason);
         }
         if (receipt != null) {
-            receipts.add(receipt);
+            receipts.add(receipt, next);
         }
         return new AddOutcome.Added(total);
     }

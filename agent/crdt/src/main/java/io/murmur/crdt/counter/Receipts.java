@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Receipts {
     static final int CAPACITY = 10_000;
 
-    private record Kept(long amount, long sinceNanos) {}
+    private record Kept(long amount, long sinceNanos, boolean isShort) {}
 
     /** By fingerprint, oldest first. */
     private final LinkedHashMap<Long, Kept> kept = new LinkedHashMap<>();
@@ -35,8 +35,14 @@ final class Receipts {
         return known == null ? null : known.amount();
     }
 
-    void add(Receipt receipt) {
-        kept.putIfAbsent(receipt.fingerprint(), new Kept(receipt.amount(), local.nowNanos()));
+    /** Returns when an addition was made to a short share, or {@link Long#MAX_VALUE} for any other. */
+    long shortNanos(Receipt receipt) {
+        Kept known = kept.get(receipt.fingerprint());
+        return known != null && known.isShort() ? known.sinceNanos() : Long.MAX_VALUE;
+    }
+
+    void add(Receipt receipt, Share share) {
+        kept.putIfAbsent(receipt.fingerprint(), new Kept(receipt.amount(), local.nowNanos(), share.isShort()));
         if (kept.size() > CAPACITY) {
             completeAfterNanos =
                     Objects.requireNonNull(kept.pollFirstEntry()).getValue().sinceNanos();
@@ -47,7 +53,7 @@ final class Receipts {
     void recover(Part part, long writer) {
         Share share = Share.read(part);
         if (share != null && share.writer() == writer) {
-            share.receipts().forEach(this::add);
+            share.receipts().forEach(receipt -> add(receipt, share));
         }
     }
 }

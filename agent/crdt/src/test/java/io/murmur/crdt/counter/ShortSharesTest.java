@@ -122,6 +122,30 @@ class ShortSharesTest {
         assertEquals(Obstacle.NONE, leave(job));
     }
 
+    @Test
+    void aRetryAfterAnOutageSucceedsOnlyIfTheAdditionCounts() {
+        long counted = 0;
+        for (int seconds : new int[] {1, 15, 30, 45, 60, 75, 150}) {
+            int job = addAtJob(0);
+            swarm.network().only((from, to) -> from != job && to != job);
+            counting.add(job, "jobs", 1, "task");
+            swarm.crash(addAtJob(0));
+            swarm.run(seconds * SECOND);
+            swarm.network().heal();
+            swarm.run(2 * SECOND);
+            AddOutcome retry = counting.add(job, "jobs", 1, "task");
+            swarm.run(100 * SECOND);
+            swarm.crash(job);
+
+            long before = counted;
+            counted = CountingSwarm.jobs(swarm.agent(0)).total().sum().longValue();
+            if (seconds <= 15 || !(retry instanceof AddOutcome.Unknown)) {
+                assertEquals(before + 1, counted, seconds + " s");
+                assertTrue(retry instanceof AddOutcome.Repeated, seconds + " s");
+            }
+        }
+    }
+
     private Obstacle leave(int job) {
         swarm.act(job, agent -> agent.leave(swarm.nowNanos(), 10 * SECOND));
         swarm.run(11 * SECOND);

@@ -82,6 +82,11 @@ public final class Confirmations {
         start(write);
     }
 
+    /** Returns whether, since a time, a write of this job has had to wait for its save for more than 20 s. */
+    public boolean wasLateSince(long nanos) {
+        return unsaved.wasLateSince(nanos);
+    }
+
     /** Prepares a handover, before the agent announces its departure. */
     public Handover prepareHandover(long withinNanos) {
         recipients.refresh();

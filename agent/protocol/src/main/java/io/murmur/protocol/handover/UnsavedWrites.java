@@ -4,6 +4,7 @@ import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.handover.Holding.Single;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Version;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,13 @@ final class UnsavedWrites {
     private static final int OFFERED_MAX = 128;
     private static final long RETRY_NANOS = 1_000_000_000L;
 
+    /** Half the time after which the swarm folds a job's short share of a counter, with it or without. */
+    private static final long LATE_MILLIS = 20_000;
+
     private final Gossip gossip;
     private final Map<Hash, Entry> entries = new LinkedHashMap<>();
     private long offerNanos = Long.MIN_VALUE;
+    private long lateNanos = Long.MIN_VALUE;
 
     UnsavedWrites(Gossip gossip) {
         this.gossip = gossip;
@@ -29,7 +34,20 @@ final class UnsavedWrites {
     }
 
     void onSaved(Entry entry) {
-        entries.remove(entry.key(), entry);
+        if (entries.remove(entry.key(), entry)) {
+            checkAge(entry);
+        }
+    }
+
+    private void checkAge(Entry entry) {
+        if (gossip.local().wallMillis() - Version.millis(entry.version()) > LATE_MILLIS) {
+            lateNanos = gossip.local().nowNanos();
+        }
+    }
+
+    boolean wasLateSince(long nanos) {
+        entries.values().forEach(this::checkAge);
+        return lateNanos > nanos;
     }
 
     boolean isEmpty() {
@@ -38,6 +56,7 @@ final class UnsavedWrites {
 
     /** Returns those that must outlast the job, and forgets the others. */
     List<Entry> list() {
+        entries.values().forEach(this::checkAge);
         entries.values().removeIf(entry -> !Holding.outlasts(entry, gossip));
         return List.copyOf(entries.values());
     }
