@@ -41,7 +41,7 @@ class SignedProof:
     @classmethod
     def _read(cls, d: Document) -> Self:
         signers, others = (tuple(map(AskedAgent._read, d.get(name, ()))) for name in ("signers", "others"))
-        return cls(d["file"], signers, others, tuple(d.get("warnings", ())))
+        return cls(d["file"], signers, others, tuple(d["warnings"]))
 
 
 def verify_proof(

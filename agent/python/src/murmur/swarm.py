@@ -59,7 +59,7 @@ class Health:
     @classmethod
     def _read(cls, d: Document) -> Self:
         troubles = {t["trouble"]: t["reason"] for t in d["troubles"]}
-        return cls(d["ready"], d["lifecycle"], d["members"], troubles, missing_values=d.get("missingValues", 0))
+        return cls(d["ready"], d["lifecycle"], d["members"], troubles, missing_values=d["missingValues"])
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,5 @@
 package io.murmur.ledger.link;
 
-import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.format.RecordFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -101,10 +100,7 @@ public final class PeerLinks implements AutoCloseable {
         return call(channel, request, timeout);
     }
 
-    /**
-     * Connects, sends a request and waits. Returns {@code Rejected} if the peer's release is too old to parse it. Any
-     * other failure returns {@code Declined}, so the request must be idempotent.
-     */
+    /** Connects, sends a request and waits. A failure returns {@code Declined}, so the request must be idempotent. */
     public PeerReply sendAndWait(String address, PeerRequest request, Duration timeout) {
         ManagedChannel channel = channel(address);
         if (channel == null) {
@@ -115,19 +111,8 @@ public final class PeerLinks implements AutoCloseable {
                 .join();
     }
 
-    /** Returns whether a request failed because the peer could not parse it. */
-    public static boolean isUnknownRequest(Throwable failure) {
-        Status status = Status.fromThrowable(failure);
-        // A status sent by the peer has no cause.
-        return status.getCode() == Status.Code.UNKNOWN && status.getCause() == null;
-    }
-
     private static PeerReply failed(String address, Throwable failure) {
         Status status = Status.fromThrowable(failure);
-        if (isUnknownRequest(failure)) {
-            return new PeerReply.Rejected(
-                    LedgerException.Reason.INVALID, address + " does not know this request; its release may be older");
-        }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
                 return new PeerReply.Declined(address + " is refused: " + cause.getMessage());

@@ -1,7 +1,6 @@
 package io.murmur.ledger.request;
 
 import io.murmur.ledger.api.LedgerException;
-import io.murmur.ledger.link.PeerLinks;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.Charter;
@@ -41,11 +40,7 @@ public final class ShardLanes implements ShardCalls {
     <T extends PeerReply> CompletableFuture<T> query(
             int shard, PeerRequest.Body request, Class<T> expected, RequestContext context) {
         return routes.send(shard, request, QUERY_ATTEMPT)
-                .exceptionally(failure -> request instanceof PeerRequest.Locks && PeerLinks.isUnknownRequest(failure)
-                        ? new PeerReply.Rejected(
-                                LedgerException.Reason.UNAVAILABLE,
-                                "a replica of shard " + shard + " runs a release that cannot list or watch locks")
-                        : new PeerReply.Declined("no answer"))
+                .exceptionally(_ -> new PeerReply.Declined("no answer"))
                 .thenCompose(reply -> {
                     if (expected.isInstance(reply)) {
                         return CompletableFuture.completedFuture(expected.cast(reply));

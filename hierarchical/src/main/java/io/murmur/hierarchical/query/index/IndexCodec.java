@@ -69,7 +69,7 @@ final class IndexCodec {
                 from.u64(),
                 from.u8(),
                 from.u8(),
-                from.sized(IndexMessage.PART_BYTES_MAX));
+                from.sized(IndexMessage.PART_BYTES));
         from.check(part.index() < part.count() && part.count() <= IndexMessage.PARTS_MAX);
         return part;
     }

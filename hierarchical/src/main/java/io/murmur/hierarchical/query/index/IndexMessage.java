@@ -8,9 +8,6 @@ sealed interface IndexMessage {
     /** The size of every part of a patch but the last. It fits into a datagram with any topic. */
     int PART_BYTES = 940;
 
-    /** The size of the largest part that is accepted. */
-    int PART_BYTES_MAX = 960;
-
     /** The maximum number of parts, so that a set of them fits into a long. */
     int PARTS_MAX = Long.SIZE;
 

@@ -85,7 +85,7 @@ public final class TopCodec {
         return switch (from.u8()) {
             case LOSSES ->
                 new TopMessage.Losses(
-                        from.u64(), from.list(TreeParts.count(from, TopMessage.LOSSES_MAX), TopCodec::readLoss));
+                        from.u64(), from.list(TreeParts.count(from, TopMessage.LOSSES_PAGE), TopCodec::readLoss));
             case LOSSES_ACK -> new TopMessage.LossesAck(from.u64());
             case GROUP_LEAVE -> new TopMessage.GroupLeave(from.u64());
             case SEAT_OFFER -> new TopMessage.SeatOffer(TreeParts.level(from), from.u64());

@@ -7,9 +7,6 @@ import java.util.List;
 
 /** The messages about lost groups, seats, seeds and the swarm's term. */
 public sealed interface TopMessage {
-    /** The maximum number of records in a {@link Losses}. */
-    int LOSSES_MAX = 24;
-
     /** The number of records that fit into a datagram with any addresses. */
     int LOSSES_PAGE = 23;
 

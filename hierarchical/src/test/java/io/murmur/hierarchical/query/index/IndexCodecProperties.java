@@ -47,13 +47,6 @@ class IndexCodecProperties {
                                         Bytes.of(new byte[IndexMessage.PART_BYTES])))));
     }
 
-    @Example
-    void readsAFullPartOfAnOlderRelease() {
-        Topic topic = new Topic(Topic.Kind.NAMES, 0, 1, "");
-        IndexMessage part = new IndexMessage.Part(topic, STATUS, 1, 2, 0, 2, Bytes.of(new byte[960]));
-        assertEquals(part, IndexCodec.read(IndexCodec.write(part)));
-    }
-
     @Property(tries = 50)
     void readsWhatWasWrittenAndNoPrefixOfIt(@ForAll("messages") IndexMessage message) {
         Bytes bytes = IndexCodec.write(message);

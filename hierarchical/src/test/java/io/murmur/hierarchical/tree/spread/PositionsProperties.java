@@ -43,9 +43,9 @@ class PositionsProperties {
         }
     }
 
-    /** Release 0.2 derives the positions from its default of 20 payloads, or from the configured number. */
+    /** Agents of neighbouring releases must derive the same positions. */
     @Example
-    void aLargeUnitHasTheSamePositionsAsInRelease02() {
+    void aLargeUnitKeepsItsPositions() {
         SpreadSettings lan = SpreadSettings.lan();
         assertEquals(320, positions(100, 2, 0, lan).count());
         assertEquals(320, positions(100, 2, 0, lan.withBounds(1 << 30, 0, 0)).count());

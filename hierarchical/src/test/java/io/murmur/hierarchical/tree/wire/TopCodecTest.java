@@ -11,7 +11,6 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -32,12 +31,6 @@ class TopCodecTest {
                 new TopMessage.SeatResponse(4, true),
                 new TopMessage.TermFloor(new SwarmTerm(4, SwarmTerm.GENERATION + 1)),
                 new TopMessage.SeedHint(new Address(1, 2, 7946)));
-    }
-
-    @Test
-    void aFullPageOfAnOlderReleaseIsRead() {
-        TopMessage page = new TopMessage.Losses(9, Collections.nCopies(24, new Loss(1, Loss.State.GONE, 5, null)));
-        assertEquals(page, TopCodec.read(TopCodec.write(page)));
     }
 
     @Test
