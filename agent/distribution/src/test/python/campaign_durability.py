@@ -1,4 +1,4 @@
-"""Real agents are replaced, stopped, killed and partitioned under writes: `.ci/run durability`.
+"""Real agents are replaced, stopped, killed and partitioned under writes, and disks fill up: `.ci/run durability`.
 
 DURABILITY_SEEDS selects the seeds, such as 7,100-299, and DURABILITY_JOBS how many run at once.
 MURMUR_COMMANDS names installed commands, separated by colons, to run in place of the built archive.
@@ -15,7 +15,7 @@ from durability.draw import drawn, replaced_twice
 from durability.history import History
 from support import MODULE, NATIVE, NATIVE_TARGET, WorkspaceTest, program, require_isolation
 
-SEEDS = os.environ.get("DURABILITY_SEEDS", "1-4")
+SEEDS = os.environ.get("DURABILITY_SEEDS", "1-3,12")
 
 
 def numbers(ranges: str) -> list[int]:

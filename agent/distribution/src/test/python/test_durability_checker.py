@@ -22,8 +22,8 @@ class CheckerTest(unittest.TestCase):
         self.now += 1
         return self.now
 
-    def start(self, drain_seconds: int | None = None, roomy: bool = True) -> Process:
-        agent = Agent(f"agent{len(self.journal.processes)}", False, None, roomy, drain_seconds)
+    def start(self, drain_seconds: int | None = None, roomy: bool = True, job: bool = False) -> Process:
+        agent = Agent(f"agent{len(self.journal.processes)}", False, None, roomy, drain_seconds, job)
         self.journal.processes.append(Process(agent, self.tick(), ready=self.tick()))
         return self.journal.processes[-1]
 
@@ -34,9 +34,18 @@ class CheckerTest(unittest.TestCase):
         for process in processes:
             process.ended, process.code, process.killed = self.tick(), -9, True
 
-    def write(self, process: Process, value: str | None, copies: int = 1, size: int = LARGE) -> None:
+    def restart(self, *processes: Process) -> None:
+        for process in processes:
+            process.successor = self.start()
+
+    def fill_disk(self, process: Process) -> None:
+        process.filled, process.is_full = self.tick(), True
+
+    def write(
+        self, process: Process, value: str | None, copies: int = 1, size: int = LARGE, saved: bool = True
+    ) -> None:
         start, end = self.tick(), self.tick()
-        promises = [Promise(copies, start, end)] if copies else []
+        promises = [Promise(copies, start, end, saved)] if copies else []
         self.journal.writes.append(Write(KEY, value, size, process, start, end, promises))
 
     def rules(self, *views: View) -> set[str]:
@@ -82,9 +91,52 @@ class CheckerTest(unittest.TestCase):
     def test_a_restart_keeps_the_promises_of_its_data_directory(self) -> None:
         self.write(self.ada, "value")
         self.stop(self.ada)
-        self.ada.successor = self.start()
+        self.restart(self.ada)
         self.kill(self.ben)
         self.assertEqual({"lost"}, self.verdict(None))
+
+    def test_a_kill_excuses_only_what_was_not_saved(self) -> None:
+        for saved, expected in (True, {"lost"}), (False, set()):
+            with self.subTest(saved=saved):
+                self.setUp()
+                self.write(self.ada, "value", saved=saved)
+                self.kill(self.ada, self.ben, self.cleo)
+                self.restart(self.ada)
+                self.assertEqual(expected, self.verdict(None))
+
+    def test_a_killed_heir_keeps_what_it_took_over_on_its_disk(self) -> None:
+        self.write(self.ada, "value")
+        self.stop(self.ada)
+        self.kill(self.ben)
+        self.restart(self.ben)
+        self.assertEqual({"lost"}, self.verdict(None))
+
+    def test_a_peer_has_saved_the_write_of_a_job(self) -> None:
+        job = self.start(job=True)
+        self.write(job, "value")
+        self.kill(job)
+        self.assertEqual({"lost"}, self.verdict(None))
+        self.kill(self.ben)
+        self.assertEqual(set(), self.verdict(None))
+
+    def test_some_agent_has_saved_a_write_at_a_full_disk(self) -> None:
+        self.fill_disk(self.ada)
+        self.write(self.ada, "value")
+        self.stop(self.ada, code=1)
+        self.restart(self.ada)
+        self.assertEqual({"lost"}, self.verdict(None))
+        self.kill(self.ben)
+        self.assertEqual(set(), self.verdict(None))
+
+    def test_an_exit_with_0_at_a_full_disk_promises_what_the_agent_has_listed(self) -> None:
+        for code, expected in (0, {"lost"}), (1, set()):
+            with self.subTest(code=code):
+                self.setUp()
+                self.fill_disk(self.ada)
+                self.write(self.ada, "value", saved=False)
+                self.stop(self.ada, code)
+                self.restart(self.ada)
+                self.assertEqual(expected, self.verdict(None))
 
     def test_a_write_survives_fewer_kills_than_it_has_copies(self) -> None:
         self.write(self.ada, "value", copies=2)

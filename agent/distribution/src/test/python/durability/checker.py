@@ -1,7 +1,8 @@
 """Compares what the agents show with what they promised.
 
 The API does not name the holders of a write. A loss is therefore excused if, and only if, some choice of holders that
-fits all responses and exit codes has been killed.
+fits all responses and exit codes has lost it. A kill destroys what an agent has in memory, but not what it has saved.
+A job is no holder.
 """
 
 from collections import defaultdict
@@ -28,6 +29,15 @@ def precedes(first: Write, second: Write) -> bool:
     return end + (0 if first.process is second.process else ORDER_SECONDS) < second.start
 
 
+def has_failed(process: Process) -> bool:
+    return process.killed or bool(process.code)
+
+
+def is_saved_by(writer: Process, promise: Promise) -> bool:
+    """The manual lets a peer's disk stand in for one that fails or takes a second."""
+    return promise.saved and promise.end < writer.filled and promise.end - promise.start <= 1
+
+
 def is_eager(size: int) -> bool:
     return size <= EAGER_MAX
 
@@ -41,11 +51,13 @@ def agree(first: Reading | None, second: Reading | None) -> bool:
 
 class Checker:
     def __init__(self, journal: Journal) -> None:
-        self.processes = sorted(journal.processes, key=lambda process: process.started)
+        lasting = [process for process in journal.processes if not process.agent.ephemeral]
+        self.processes = sorted(lasting, key=lambda process: process.started)
         self.writes: dict[str, list[Write]] = defaultdict(list)
         for write in journal.writes:
             self.writes[write.key].append(write)
-        self.unsafe = {process for process in self.processes if self.may_lose_its_copies(process)}
+        self.loses_saved = {process for process in journal.processes if self.may_lose_saved_copies(process)}
+        self.unsafe = self.loses_saved | {process for process in journal.processes if has_failed(process)}
         self.durable = {write for write in journal.writes if self.must_survive(write)}
 
     def during(self, start: float, end: float) -> set[Process]:
@@ -53,17 +65,18 @@ class Checker:
 
     def heirs(self, process: Process) -> set[Process]:
         """An exit with 0 promises that the data directory's next run, or else some peer, has the agent's copies."""
-        if process.code is None:
-            return set()
-        return {process.successor} if process.successor else self.during(process.signalled, process.ended)
+        heirs = {process.successor} if process.successor else set()
+        if process.code == 0 and (not heirs or process.is_full):
+            heirs |= self.during(process.signalled, process.ended)
+        return heirs
 
-    def may_lose_its_copies(self, process: Process) -> bool:
+    def may_lose_saved_copies(self, process: Process) -> bool:
         reached, pending = {process}, [process]
         while pending:
             heirs = self.heirs(pending.pop()) - reached
             reached |= heirs
             pending += heirs
-        return any(each.killed or each.code for each in reached)
+        return any(has_failed(each) and not each.successor for each in reached)
 
     def holders(self, write: Write, promise: Promise) -> set[Process]:
         """If all agents had a write, so has a newcomer that became ready among them."""
@@ -76,11 +89,14 @@ class Checker:
         return holders
 
     def must_survive(self, write: Write) -> bool:
-        if write.promises and write.process not in self.unsafe:
+        writer = write.process
+        if write.promises and writer not in self.unsafe:
             return True
         for promise in write.promises:
+            if is_saved_by(writer, promise) and writer not in self.loses_saved:
+                return True
             candidates = self.during(promise.start, promise.end)
-            if promise.copies > len(candidates & self.unsafe):
+            if promise.copies > len(candidates & (self.loses_saved if promise.saved else self.unsafe)):
                 return True
             if promise.copies >= len(candidates) and self.holders(write, promise) - self.unsafe:
                 return True
@@ -120,18 +136,19 @@ class Checker:
                 continue
             yield Violation(rule, f"{key} at {view.process.agent.name}: {reading or 'absent'}; {self.describe(key)}")
 
-    def check_exits(self) -> Iterator[Violation]:
-        for process in self.processes:
-            agent, seconds = process.agent, process.ended - process.signalled
-            if process.code is None or process.killed:
-                continue
-            if seconds < 0:
-                yield Violation("exit", f"{agent.name} exited by itself with {process.code}")
-            elif seconds > (agent.drain_seconds or DRAIN_SECONDS) + EXIT_SECONDS:
-                yield Violation("exit", f"{agent.name} took {seconds:.0f} s to stop")
-            elif process.code and (agent.drain_seconds is None or process.code != 1):
-                # Otherwise an agent that always exits with 1 would excuse every loss.
-                yield Violation("exit", f"{agent.name} exited with {process.code} after {seconds:.0f} s")
+
+def check_exits(processes: list[Process]) -> Iterator[Violation]:
+    for process in processes:
+        agent, seconds = process.agent, process.ended - process.signalled
+        if process.code is None or process.killed:
+            continue
+        if seconds < 0:
+            yield Violation("exit", f"{agent.name} exited by itself with {process.code}")
+        elif seconds > (agent.drain_seconds or DRAIN_SECONDS) + EXIT_SECONDS:
+            yield Violation("exit", f"{agent.name} took {seconds:.0f} s to stop")
+        elif process.code and not (process.code == 1 and (agent.drain_seconds or process.is_full)):
+            # Otherwise an agent that always exits with 1 would excuse every loss.
+            yield Violation("exit", f"{agent.name} exited with {process.code} after {seconds:.0f} s")
 
 
 def check_watch(view: View) -> Iterator[Violation]:
@@ -156,7 +173,7 @@ def check_doctor(view: View, is_wrong: bool) -> Iterator[Violation]:
 
 def check(journal: Journal, views: list[View]) -> list[Violation]:
     checker = Checker(journal)
-    violations = list(checker.check_exits())
+    violations = list(check_exits(journal.processes))
     if not views or not any(write.promises for write in journal.writes):
         violations.append(Violation("empty", "no write was acknowledged, or no agent is left"))
     for view in views:

@@ -11,10 +11,11 @@ from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from functools import partial
+from pathlib import Path
 
 from support import until
 
-from .history import EAGER_MAX, INLINE_MAX, WATCHED, Delete, Put, Via
+from .history import EAGER_MAX, INLINE_MAX, WATCHED, Delete, Flood, Put, Via
 from .journal import Process, Promise, Write, digest
 from .swarm import PATIENCE, Host, Swarm
 
@@ -39,7 +40,7 @@ class Client:
         end = self.swarm.now()
         for key, value in changes.items():
             content, size = (None, 0) if value is None else (digest(value), len(value))
-            promises = [Promise(copies, start, end)] if copies else []
+            promises = [Promise(copies, start, end, saved=True)] if copies else []
             self.swarm.journal.writes.append(Write(key, content, size, process, start, end, promises, version))
 
     def send(self, host: Host, method: str, path: str, body: bytes | None, changes: Changes, copies: int = 1) -> int:
@@ -55,7 +56,9 @@ class Client:
         problem = response.get("type", "").rpartition(":")[2]
         assert status not in (400, 403, 405), f"{method} {path}: {response}"
         if status == 200 or problem == "copies":
-            confirmed = copies if status == 200 else max(1, response["copies"])
+            confirmed: int = copies if status == 200 else response["copies"]
+            if process.agent.ephemeral:  # it counts itself, but needs a peer to succeed
+                confirmed = max(confirmed - 1, int(status == 200))
             self.record(process, changes, start, confirmed, response.get("version"))
             return confirmed
         if status == 0 or problem in UNKNOWN:
@@ -74,7 +77,7 @@ class Client:
 
     def run_import(self, host: Host, changes: Changes) -> None:
         records = [{"kind": "key", "key": key, "valueBase64": encoded(value or b"")} for key, value in changes.items()]
-        file = host.machine.home / "import.jsonl"
+        file = Path("import.jsonl").absolute()
         file.write_text("\n".join(map(json.dumps, [{"murmurExport": 1}, *records, {"records": len(records)}])) + "\n")
         start = self.swarm.now()
         self.record(host.process, changes, start, 1 if host.command("import", file) == 0 else 0)
@@ -112,9 +115,14 @@ class Client:
         send("DELETE", f"sets/set/elements/{name}", None, {f"set:{name}": None})
         send("DELETE", f"maps/map/fields/{name}", None, {f"map:{name}": None})
 
-    def flood(self, host: Host, writes: int) -> None:
+    def flood(self, step: Flood) -> None:
+        def write(number: int) -> None:
+            if number == step.writes - 1:
+                self.swarm.kill(step.kills)
+            self.change(self.swarm.hosts[step.agent], f"flood/{number % 256}", os.urandom(200), step.copies)
+
         with ThreadPoolExecutor(16) as pool:
-            list(pool.map(lambda number: self.change(host, f"flood/{number % 256}", os.urandom(200)), range(writes)))
+            list(pool.map(write, range(step.writes)))
 
     def count(self, host: Host) -> None:
         """Each count is a promise. It asks for a few keys, because the swarm limits the rate of counts."""
@@ -137,7 +145,7 @@ class Client:
 
     @contextmanager
     def writing(self) -> Iterator[None]:
-        """Writes five times a second at any agent, even one that is stopping."""
+        """Writes five times a second at any lasting agent, even one that is stopping."""
         done, choices = threading.Event(), random.Random(self.swarm.history.name)
 
         def write() -> None:

@@ -1,11 +1,13 @@
 """Draws a history from a seed, and builds the fixed ones.
 
-A stopping agent can always reach a running one with enough room within the default api.drain.
+A stopping agent can always reach a running one with enough room within the default api.drain, unless it restarts
+or is a job.
 """
 
 import itertools
 import random
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
+from dataclasses import replace
 
 from .history import (
     EAGER_MAX,
@@ -16,6 +18,7 @@ from .history import (
     AwaitGroups,
     Count,
     Delete,
+    FillDisks,
     Flood,
     History,
     Kill,
@@ -23,6 +26,7 @@ from .history import (
     Partition,
     Pause,
     Put,
+    Restart,
     Start,
     Step,
     Stop,
@@ -41,6 +45,10 @@ SHORT_DRAIN_SECONDS = 2
 ISOLATION_SECONDS = 15
 
 
+def names(agents: Iterable[Agent]) -> tuple[str, ...]:
+    return tuple(agent.name for agent in agents)
+
+
 class Author:
     """Appends steps, and tracks the agents and large values that they leave."""
 
@@ -50,6 +58,7 @@ class Author:
         self.disk_share = 1 if tree else self.random.choice([0, 0.5, 1])
         self.kbits = self.random.choice([10_000, 10_000, 20_000, 100_000])
         self.steps: list[Step] = []
+        self.streams = False
         self.running: list[Agent] = []
         self.large: dict[str, Put] = {}
         self.live_bytes_max = TIGHT_LIVE_BYTES_MAX if limits == "tight" else LIVE_BYTES_MAX
@@ -79,11 +88,11 @@ class Author:
         self.steps.append(Start(self.running[-1]))
 
     def stop(self, *agents: Agent, meanwhile: tuple[Step, ...] = ()) -> None:
-        self.steps += [Stop(tuple(agent.name for agent in agents)), *meanwhile, AwaitExits()]
+        self.steps += [Stop(names(agents)), *meanwhile, AwaitExits()]
         self.running = [agent for agent in self.running if agent not in agents]
 
     def kill(self, agent: Agent) -> None:
-        self.steps.append(Kill(agent.name))
+        self.steps.append(Kill((agent.name,)))
         self.running.remove(agent)
 
     def end(self, agent: Agent) -> None:
@@ -197,11 +206,65 @@ class Author:
         self.steps.append(Pause(1))
         self.kill(agent)
 
-    def episodes(self) -> list[Callable[[], None]]:
+    def write_briefly(self, agent: Agent, copies: int = 1) -> None:
+        """Sends few requests, because each may wait for a save that never comes."""
+        size, count = self.random.choice([(7000, 64), (7000, 128), (4000, 200)])
+        self.steps.append(Put(agent.name, self.new_key(), size, count, copies, "batch"))
+        self.steps.append(Put(agent.name, self.new_key(), self.random.choice([10, INLINE_MAX]), 8, copies))
+
+    def interrupt(self, agents: list[Agent], kills: bool) -> None:
+        """Ends agents at once, and restarts them on disks with room, and with their peers in reach."""
+        self.steps += [Kill(names(agents))] if kills else [Stop(names(agents)), AwaitExits()]
+        self.steps += [FillDisks(()), Partition(()), Restart(tuple(agents))]
+
+    def kill_all(self) -> None:
+        self.write(self.any_agent())
+        flood = Flood(self.any_agent().name, 300, self.copies(len(self.running)), names(self.running))
+        self.steps += [flood, Restart(tuple(self.running))]
+
+    def fill_one_disk(self) -> None:
+        """The list before the stop binds its exit code: 0 promises the writes that have failed too."""
+        agent = Agent(next(self.names), True, TIGHT_MIB if self.limits == "tight" else None)
+        self.steps += [Start(replace(agent, drain_seconds=SHORT_DRAIN_SECONDS)), FillDisks((agent.name,))]
+        if self.chance(0.3):
+            self.write(agent)
+        else:
+            self.steps.append(Partition((agent.name,)))
+        self.write_briefly(agent)
+        self.steps.append(Survey())
+        self.interrupt([agent], kills=self.chance(0.3))
+        self.running.append(agent)
+
+    def fill_all_disks(self) -> None:
+        self.steps.append(FillDisks(names(self.running)))
+        self.write_briefly(self.any_agent(), self.copies(len(self.running)))
+        job = self.start_job()
+        self.write_briefly(job, self.copies(2))
+        self.steps += [Stop((job.name,)), AwaitExits()]
+        self.interrupt(self.running, kills=self.chance(0.5))
+
+    def start_job(self) -> Agent:
+        job = Agent(next(self.names), False, drain_seconds=SHORT_DRAIN_SECONDS, ephemeral=True)
+        self.steps.append(Start(job))
+        return job
+
+    def cut_off_job(self) -> None:
+        """A job receives a stream of writes, while its own wait behind a slow link."""
+        self.streams = True
+        job = self.start_job()
+        self.steps += [Merge(job.name, 1), Throttle(job.name, 1000)]
+        self.write_briefly(job)
+        self.steps += [Pause(self.random.choice([0, 2])), Partition((job.name,))]
+        self.steps += [Kill((job.name,))] if self.chance(0.3) else [Stop((job.name,)), AwaitExits()]
+        self.steps.append(Partition(()))
+
+    def episodes(self, seed: int) -> list[Callable[[], None]]:
         episodes = [self.replace_one, self.stop_two, self.restart, self.partition, self.flood]
         chosen = self.random.sample(episodes, 2)
         if self.kills:
             chosen[0] = self.random.choice([chosen[0], self.overwrite_and_kill, self.kill_during_transfer])
+        if self.disk_share == 1:
+            chosen[1] = [self.kill_all, self.fill_one_disk, self.fill_all_disks, self.cut_off_job][seed % 4]
         chosen.append(self.replace_all if self.chance(0.6) else self.random.choice(episodes))
         self.random.shuffle(chosen)
         return chosen
@@ -222,14 +285,14 @@ def drawn(seed: int) -> History:
         author.add_agent()
     if groups:
         author.steps.append(AwaitGroups(2))
-    for episode in author.episodes():
+    for episode in author.episodes(seed):
         author.write(author.any_agent())
         if tree and author.kills and author.chance(0.3):
             author.steps.append(Count(author.any_agent().name))
         episode()
     loss = choices.choice([0, 0, 2, 5, 10])
     # Steady writes give every stopping agent something new, which hides whether it hands over older writes.
-    steady = choices.random() < 0.6
+    steady = choices.random() < 0.6 or author.streams
     return History(f"seed-{seed}", tree, 4 if groups else None, author.kbits, loss, author.finish(), steady)
 
 

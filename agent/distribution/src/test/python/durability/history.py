@@ -19,6 +19,7 @@ class Agent:
     contents_mib: int | None = None
     roomy: bool = True
     drain_seconds: int | None = None
+    ephemeral: bool = False
 
 
 @dataclass(frozen=True)
@@ -26,6 +27,13 @@ class Start:
     """Starts or restarts an agent, and waits until it is ready."""
 
     agent: Agent
+
+
+@dataclass(frozen=True)
+class Restart:
+    """Starts agents together, because one that remembers others is not ready alone."""
+
+    agents: tuple[Agent, ...]
 
 
 @dataclass(frozen=True)
@@ -47,7 +55,14 @@ class AwaitGroups:
 
 @dataclass(frozen=True)
 class Kill:
-    agent: str
+    agents: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class FillDisks:
+    """Leaves no room on the disks of these agents, and makes room on all others."""
+
+    agents: tuple[str, ...]
 
 
 @dataclass(frozen=True)
@@ -101,10 +116,12 @@ class Merge:
 
 @dataclass(frozen=True)
 class Flood:
-    """Overwrites small keys from many connections."""
+    """Overwrites small keys from many connections. The agents in `kills` are killed amid the last writes."""
 
     agent: str
     writes: int
+    copies: int = 1
+    kills: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -126,14 +143,14 @@ class Watch:
     agent: str
 
 
-SwarmStep = Start | Stop | AwaitExits | AwaitGroups | Kill | Partition | Throttle | Pause
+SwarmStep = Start | Restart | Stop | AwaitExits | AwaitGroups | Kill | FillDisks | Partition | Throttle | Pause
 ClientStep = Put | Delete | Merge | Flood | Count | Survey | Watch
 Step = SwarmStep | ClientStep
 
 
 @dataclass(frozen=True)
 class History:
-    """`tree` is a swarm from `init` and `join`. If `steady`, a client also writes at all agents all the time."""
+    """`tree` is a swarm from `init` and `join`. If `steady`, a client writes at all lasting agents all the time."""
 
     name: str
     tree: bool

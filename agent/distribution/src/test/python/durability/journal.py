@@ -9,7 +9,10 @@ from .history import Agent
 
 @dataclass(eq=False)
 class Process:
-    """One run of an agent. `successor` is the next run on the same data directory."""
+    """One run of an agent. `successor` is the next run on the same data directory.
+
+    `filled` is when its disk first became full, and `is_full` whether it is now, or was at the exit.
+    """
 
     agent: Agent
     started: float
@@ -18,6 +21,8 @@ class Process:
     ended: float = inf
     code: int | None = None
     killed: bool = False
+    filled: float = inf
+    is_full: bool = False
     successor: "Process | None" = None
 
     def runs_during(self, start: float, end: float) -> bool:
@@ -26,11 +31,12 @@ class Process:
 
 @dataclass(frozen=True)
 class Promise:
-    """So many agents had a write at some time in this interval."""
+    """So many agents had a write at some time in this interval. If `saved`, those with a disk had it there."""
 
     copies: int
     start: float
     end: float
+    saved: bool = False
 
 
 @dataclass(eq=False)

@@ -46,7 +46,9 @@ class Trial:
         self.log(step)
         match step:
             case steps.Start(agent):
-                swarm.start(agent)
+                swarm.start([agent])
+            case steps.Restart(agents):
+                swarm.start(agents)
             case steps.Stop(agents):
                 for name in agents:
                     swarm.stop(name)
@@ -54,8 +56,10 @@ class Trial:
                 swarm.await_exits()
             case steps.AwaitGroups(count):
                 until(lambda: len({host.get("leader").get("group") for host in swarm.running()} - {None}) >= count)
-            case steps.Kill(name):
-                swarm.kill(name)
+            case steps.Kill(names):
+                swarm.kill(names)
+            case steps.FillDisks(names):
+                swarm.fill_disks(names)
             case steps.Partition(side):
                 swarm.partition(side)
             case steps.Throttle(name, kbits):
@@ -68,8 +72,8 @@ class Trial:
                 self.client.delete(step)
             case steps.Merge(name, copies):
                 self.client.merge(hosts[name], copies)
-            case steps.Flood(name, writes):
-                self.client.flood(hosts[name], writes)
+            case steps.Flood():
+                self.client.flood(step)
             case steps.Count(name):
                 self.client.count(hosts[name])
             case steps.Survey():
