@@ -26,6 +26,7 @@ class MemberCommandsIT {
     /** By method and target. Single quotes stand for double ones. */
     private final Map<String, String> responses = new HashMap<>(Map.of(
             "GET /v1/health", "{'lifecycle':'ready','troubles':[]}",
+            "GET /v1/issuers", "{'issuers':[],'former':[]}",
             "GET /v1/version", "{'agentName':'ada','address':'127.0.0.1:1'}"));
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
