@@ -61,7 +61,8 @@ public final class CommandSupervisor {
     /** Returns when no process is left, or when the lease has expired although some could not be killed. */
     public void run(SignalQueue signals) throws InterruptedException {
         updateWatchdog();
-        try (JobControl job = new JobControl(child)) {
+        try (var _ = DeathSignal.to(group);
+                JobControl job = new JobControl(child)) {
             while (!child.hasExited() || group.isAlive()) {
                 boolean resume = job.followStop();
                 long now = System.nanoTime();
@@ -115,7 +116,7 @@ public final class CommandSupervisor {
             } catch (IOException e) {
                 watchdogGone = true;
                 System.err.println(
-                        "murmur: the watchdog has exited; if this process is killed, the command keeps running");
+                        "murmur: the watchdog has exited; if this process is suspended, the command keeps running");
             }
         }
     }
