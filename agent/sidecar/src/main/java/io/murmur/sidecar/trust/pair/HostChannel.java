@@ -2,6 +2,7 @@ package io.murmur.sidecar.trust.pair;
 
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +95,15 @@ public final class HostChannel {
                         .toList()))
                 ? peers
                 : CompletableFuture.completedFuture(List.of());
+    }
+
+    /** Completes with the members that run release 0.8, or that this agent has not heard. */
+    public CompletableFuture<List<Member>> outdated(List<Member> members) {
+        return CompletableFuture.supplyAsync(
+                () -> members.stream()
+                        .filter(member -> channels.both().stream().noneMatch(each -> each.isCurrent(member.address())))
+                        .toList(),
+                loop);
     }
 
     private void onBoth(Consumer<SecureChannel> action) {

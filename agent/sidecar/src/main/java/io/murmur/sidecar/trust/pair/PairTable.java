@@ -41,6 +41,9 @@ final class PairTable {
         private final ArrayDeque<Session> sessions = new ArrayDeque<>(SESSIONS_PER_ADDRESS + 1);
         private long establishedNanos;
         private long confirmedCookieNanos = Long.MIN_VALUE;
+        /** What the peer announced in the last handshake. */
+        boolean current;
+
         private boolean suspended;
         private boolean idle;
         private int unanswered;

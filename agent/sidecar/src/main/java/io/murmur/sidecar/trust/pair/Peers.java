@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.security.Envelope;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,10 @@ final class Peers {
     /** How long a peer may ignore greetings before that is reported. */
     static final long GREETING_TIMEOUT_NANOS = 5_000_000_000L;
 
+    /** After so many datagrams without any in return, the peer may have been replaced by an agent of 0.8. */
+    static final int UNANSWERED_MAX = 3;
+
+    private static final long RETRY_NANOS = 1_000_000_000L;
     private static final long NEVER = Long.MIN_VALUE;
 
     private final LoadingCache<Address, Peer> peers;
@@ -31,6 +36,11 @@ final class Peers {
         private final InetSocketAddress socket;
         private int keyId = -1;
         private int rejected;
+        private long unanswered;
+        private long retryNanos = NEVER;
+        /** {@link Envelope#isFromCurrentRelease} of its last datagram. */
+        boolean current;
+
         private long outdatedSinceNanos = NEVER;
 
         Peer(Address address) {
@@ -45,6 +55,19 @@ final class Peers {
         void recordKey(int id) {
             keyId = id;
             rejected = 0;
+            unanswered = 0;
+        }
+
+        /** Counts a datagram without a pair key, and returns its envelope. Every release opens a single one. */
+        int nextVersion(long nowNanos) {
+            if (!current) {
+                return keyId < 0 ? Envelope.SINGLE : 2;
+            }
+            if (++unanswered <= UNANSWERED_MAX || nowNanos < retryNanos) {
+                return Envelope.PREFIXED;
+            }
+            retryNanos = nowNanos + RETRY_NANOS;
+            return Envelope.SINGLE;
         }
 
         /**

@@ -24,6 +24,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -167,17 +168,22 @@ public final class SecureChannel {
             return true;
         }
         if (pair != null) {
-            transmitter.sendPaired(to, pair.key(), bytes, offset, length);
+            transmitter.sendPaired(to, pair, bytes, offset, length);
         }
         // a silent peer may have restarted, and no longer require a pair key
         if (!required && (pair == null || pair.countUnanswered(now))) {
-            transmitter.sendUnpaired(to, bytes, offset, length);
+            transmitter.sendUnpaired(to, pair != null, bytes, offset, length, now);
         }
         return true;
     }
 
     private static boolean isFrame(byte[] bytes, int offset) {
         return Frame.startsWith(bytes[offset]);
+    }
+
+    boolean isCurrent(Address peer) {
+        PairTable.Pair pair = table.at(peer);
+        return pair != null ? pair.current : peers.at(peer).current;
     }
 
     boolean needsGreeting(Address peer) {
@@ -286,7 +292,9 @@ public final class SecureChannel {
         } else {
             table.suspend(from); // the peer no longer requires a pair key
         }
-        peers.at(from).recordKey(envelope.keyId());
+        Peers.Peer peer = peers.at(from);
+        peer.recordKey(envelope.keyId());
+        peer.current = envelope.isFromCurrentRelease();
         return OpenResult.OPENED;
     }
 
@@ -380,6 +388,7 @@ public final class SecureChannel {
 
         @Override
         public void established(Address address, long nowNanos) {
+            Objects.requireNonNull(table.at(address)).current = envelope.isFromCurrentRelease();
             sendAll(address, probes.resend(address, nowNanos), nowNanos);
             for (Backlog.Datagram queued : backlog.take(address, nowNanos)) {
                 if (!isHeldByAnother(queued.to())) {

@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when an agent starts new sessions, because it may have been restored from a memory snapshot. Its counters
- * would then repeat nonces. New sessions cost a handshake with each peer, so mere lateness is no sign of that.
+ * Decides when an agent starts new sessions, because it may have been restored from a memory snapshot. Peers would
+ * drop its repeated counters as replays, and towards those of 0.8 they repeat nonces. New sessions cost a handshake with each peer, so mere lateness is no sign of that.
  */
 final class SnapshotWatch {
     /** Far more than a busy machine delays an agent, so that the handshakes cannot cause the next gap. */

@@ -33,17 +33,18 @@ final class Transmitter {
         return plain;
     }
 
-    void sendPaired(Address to, PairKey pair, byte[] bytes, int offset, int length) {
+    void sendPaired(Address to, PairTable.Pair pair, byte[] bytes, int offset, int length) {
         Peers.Peer peer = peers.at(to);
         for (int key = 0; key < keysFor(peer); key++) {
-            transmit(peer.socket(), envelope.seal(pair, key, bytes, offset, length, sealed));
+            transmit(peer.socket(), envelope.seal(pair.key(), pair.current, key, bytes, offset, length, sealed));
         }
     }
 
-    void sendUnpaired(Address to, byte[] bytes, int offset, int length) {
+    void sendUnpaired(Address to, boolean silent, byte[] bytes, int offset, int length, long nowNanos) {
         Peers.Peer peer = peers.at(to);
+        int version = silent ? Envelope.SINGLE : peer.nextVersion(nowNanos);
         for (int key = 0; key < keysFor(peer); key++) {
-            transmit(peer.socket(), envelope.seal(2, key, bytes, offset, length, sealed));
+            transmit(peer.socket(), envelope.seal(version, key, bytes, offset, length, sealed));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts (seals) and decrypts (opens) datagrams: in version 2 under the swarm's key, and in version 3 under a
+ * Encrypts (seals) and decrypts (opens) datagrams: in versions 2 and 4 under the swarm's key, and in version 3 under a
  * pair key. Host messages have the layout of version 2.
  *
  * <pre>
@@ -30,6 +30,10 @@ public final class Envelope {
 
     /** The version that proves its sender. */
     public static final int PAIRED = 3;
+    /** Version 2 with a {@link NoncePrefix}, for a peer of the current release. */
+    public static final int PREFIXED = 4;
+    /** Selects version 2, which is its low byte, with a session for this datagram alone. */
+    public static final int SINGLE = 0x102;
     /** The version byte of a message between hosts, which the kernel never sees. */
     public static final int HOST_MESSAGE = 0x43;
 
@@ -37,14 +41,19 @@ public final class Envelope {
     private static final int KEY_AT = 3;
     private static final int MILLIS_BITS = 48;
     private static final long MILLIS_MAX = (1L << MILLIS_BITS) - 1;
-    /** Three inverted bits, without which agents of 0.8 send no path messages, runs or copy requests. */
-    private static final long CAPABILITIES = ~7L << MILLIS_BITS;
+    /** The capability that agents of 0.8 lack. */
+    private static final long CURRENT = 8L << MILLIS_BITS;
+    /** Inverted bits. Without the first three, agents of 0.8 send no path messages, runs or copy requests. */
+    private static final long CAPABILITIES = ~15L << MILLIS_BITS;
 
     private List<Keyring.Key> keys;
     private final int swarmTag;
     private final VersionTwo two;
     private final VersionThree three;
+    private final VersionTwo four;
+    private final VersionTwo single;
     private final VersionTwo hostMessages;
+    private final NoncePrefix prefixes;
     private final int sealedBytesMax;
     private final byte[] plain;
     private final LongSupplier wallMillis;
@@ -73,6 +82,9 @@ public final class Envelope {
         this.swarmTag = keyring.swarmTag();
         this.two = new VersionTwo(VersionTwo.Use.DATAGRAMS, keyring, settings.sendersMax, random);
         this.three = new VersionThree(keyring);
+        this.four = new VersionTwo(VersionTwo.Use.PREFIXED, keyring, settings.sendersMax, random);
+        this.single = new VersionTwo(VersionTwo.Use.SINGLE, keyring, 1, random);
+        this.prefixes = new NoncePrefix(random);
         this.hostMessages = new VersionTwo(VersionTwo.Use.HOST_MESSAGES, keyring, settings.sendersMax, random);
         this.sealedBytesMax = settings.sealedBytesMax;
         this.plain = new byte[settings.sealedBytesMax];
@@ -82,19 +94,19 @@ public final class Envelope {
     /** Switches to another keyring of the same swarm. Replay windows are retained. */
     public void keyring(Keyring keyring) {
         keys = keyring.keys();
-        two.keyring(keyring);
         three.keyring(keyring);
-        hostMessages.keyring(keyring);
+        List.of(two, four, single, hostMessages).forEach(cipher -> cipher.keyring(keyring));
     }
 
-    /** Starts a new session of version 2. */
+    /** Starts new sessions under the swarm's key. */
     public void renew() {
         two.renew();
+        four.renew();
     }
 
-    /** Returns whether this agent sends in a {@link #session} of version 2, and has not reached a counter. */
+    /** Returns whether this agent sends in a {@link #session} of version 2 or 4, and has not reached a counter. */
     public boolean hasYetToSend(long ownSession, long counter) {
-        return two.hasYetToSend(ownSession, counter);
+        return two.hasYetToSend(ownSession, counter) || four.hasYetToSend(ownSession, counter);
     }
 
     /**
@@ -109,21 +121,33 @@ public final class Envelope {
     public int seal(int version, int keyIndex, byte[] bytes, int offset, int length, byte[] into) {
         Keyring.Key key = writeHeader(version, keyIndex, into);
         try {
-            VersionTwo cipher = version == HOST_MESSAGE ? hostMessages : two;
-            return cipher.seal(key, bytes, writeStamp(bytes, offset), length + STAMP_BYTES, into);
+            int at = writeStamp(bytes, offset);
+            long prefix = version == PREFIXED ? prefixes.of(bytes, at, length + STAMP_BYTES, System.nanoTime()) : 0;
+            return cipher(version).seal(key, prefix, bytes, at, length + STAMP_BYTES, into);
         } catch (GeneralSecurityException e) {
             throw encryptionFailed(e);
         }
     }
 
-    /** Encrypts a datagram likewise, in version 3. */
-    public int seal(PairKey pair, int keyIndex, byte[] bytes, int offset, int length, byte[] into) {
+    /** Encrypts a datagram likewise, in version 3. Only a peer of the current release opens a prefixed one. */
+    public int seal(PairKey pair, boolean prefixed, int keyIndex, byte[] bytes, int offset, int length, byte[] into) {
         Keyring.Key key = writeHeader(PAIRED, keyIndex, into);
         try {
-            return three.seal(pair, key, bytes, writeStamp(bytes, offset), length + STAMP_BYTES, into);
+            int at = writeStamp(bytes, offset);
+            long prefix = prefixed ? prefixes.of(bytes, at, length + STAMP_BYTES, System.nanoTime()) : 0;
+            return three.seal(pair, key, prefix, bytes, at, length + STAMP_BYTES, into);
         } catch (GeneralSecurityException e) {
             throw encryptionFailed(e);
         }
+    }
+
+    private VersionTwo cipher(int wireVersion) {
+        return switch (wireVersion) {
+            case HOST_MESSAGE -> hostMessages;
+            case PREFIXED -> four;
+            case SINGLE -> single;
+            default -> two;
+        };
     }
 
     private Keyring.Key writeHeader(int wireVersion, int index, byte[] into) {
@@ -159,7 +183,7 @@ public final class Envelope {
             return OpenResult.MALFORMED;
         }
         int wireVersion = bytes[offset];
-        boolean known = wireVersion == 2 || wireVersion == PAIRED || wireVersion == HOST_MESSAGE;
+        boolean known = (wireVersion >= 2 && wireVersion <= PREFIXED) || wireVersion == HOST_MESSAGE;
         if (!namesSwarm(bytes, offset)) {
             return known ? OpenResult.OTHER_SWARM : OpenResult.MALFORMED;
         }
@@ -179,7 +203,7 @@ public final class Envelope {
             sentMillis = (long) Gcm.LONGS.get(plain, 0) & MILLIS_MAX;
         } else if (result == OpenResult.REPLAYED) {
             long seen = switch (wireVersion) {
-                case 2 -> two.highest(keys.get(index), bytes, offset);
+                case 2, PREFIXED -> cipher(wireVersion).highest(keys.get(index), bytes, offset);
                 case PAIRED ->
                     Objects.requireNonNull(pairs.apply(session)).window.highest();
                 default -> -1;
@@ -193,16 +217,11 @@ public final class Envelope {
             int wireVersion, byte[] bytes, int offset, int sealedLength, LongFunction<@Nullable PairKey> pairs) {
         Keyring.Key key = keys.get(keyIndex);
         try {
-            return switch (wireVersion) {
-                case 2 -> two.open(key, bytes, offset, sealedLength, plain);
-                case HOST_MESSAGE -> hostMessages.open(key, bytes, offset, sealedLength, plain);
-                default -> {
-                    PairKey pair = pairs.apply(session);
-                    yield pair == null
-                            ? OpenResult.UNPAIRED
-                            : three.open(pair, key, bytes, offset, sealedLength, plain);
-                }
-            };
+            if (wireVersion != PAIRED) {
+                return cipher(wireVersion).open(key, bytes, offset, sealedLength, plain);
+            }
+            PairKey pair = pairs.apply(session);
+            return pair == null ? OpenResult.UNPAIRED : three.open(pair, key, bytes, offset, sealedLength, plain);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("decryption of a length-checked datagram can fail only on its tag", e);
         }
@@ -260,6 +279,11 @@ public final class Envelope {
     /** Returns when the last opened datagram was sent, by its sender's wall clock. */
     public long sentMillis() {
         return sentMillis;
+    }
+
+    /** Returns whether the last opened datagram's sender opens prefixed nonces, and accepts the authority's tombstones. */
+    public boolean isFromCurrentRelease() {
+        return ((long) Gcm.LONGS.get(plain, 0) & CURRENT) == 0;
     }
 
     /** Returns whether a sealed datagram has this swarm's tag, which proves nothing. */

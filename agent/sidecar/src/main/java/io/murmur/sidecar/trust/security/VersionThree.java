@@ -15,7 +15,7 @@ import javax.crypto.spec.GCMParameterSpec;
  * salt's place.
  *
  * <pre>
- *  5  sender      8 bytes   the agent's id
+ *  5  sender      8 bytes   the agent's id, XOR the nonce's prefix
  * 13  session     8 bytes   identifies the pair key and the direction
  * </pre>
  */
@@ -44,12 +44,13 @@ final class VersionThree {
     }
 
     /** Encrypts a stamp and the datagram after it. The caller has written the first five bytes of the header. */
-    int seal(PairKey pair, Keyring.Key key, byte[] bytes, int offset, int length, byte[] into)
+    int seal(PairKey pair, Keyring.Key key, long prefix, byte[] bytes, int offset, int length, byte[] into)
             throws GeneralSecurityException {
-        Gcm.LONGS.set(into, SENDER_AT, pair.outgoing.sender);
+        Gcm.LONGS.set(into, SENDER_AT, pair.outgoing.sender ^ prefix);
         Gcm.LONGS.set(into, SESSION_AT, pair.outgoing.session);
         Gcm.INTS.set(into, COUNTER_AT, pair.nextCounter());
-        encryptor.init(Cipher.ENCRYPT_MODE, pair.outgoing.key(key, derivation(key)), parameters(into, 0));
+        encryptor.init(
+                Cipher.ENCRYPT_MODE, pair.outgoing.key(key, derivation(key)), parameters(pair.outgoing, into, 0));
         return HEADER_BYTES + encryptor.doFinal(bytes, offset, length, into, HEADER_BYTES);
     }
 
@@ -57,14 +58,14 @@ final class VersionThree {
     OpenResult open(PairKey pair, Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain)
             throws GeneralSecurityException {
         long count = VersionTwo.counter(bytes, offset);
-        if ((long) Gcm.LONGS.get(bytes, offset + SENDER_AT) != pair.peer()) {
-            return OpenResult.FORGED;
-        }
         if (!pair.window.admits(count)) {
             return OpenResult.REPLAYED;
         }
         try {
-            decryptor.init(Cipher.DECRYPT_MODE, pair.incoming.key(key, derivation(key)), parameters(bytes, offset));
+            decryptor.init(
+                    Cipher.DECRYPT_MODE,
+                    pair.incoming.key(key, derivation(key)),
+                    parameters(pair.incoming, bytes, offset));
             decryptor.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, 0);
         } catch (AEADBadTagException e) {
             return OpenResult.FORGED;
@@ -73,7 +74,8 @@ final class VersionThree {
         return OpenResult.OPENED;
     }
 
-    private GCMParameterSpec parameters(byte[] header, int offset) {
+    private GCMParameterSpec parameters(PairKey.Direction direction, byte[] header, int offset) {
+        Gcm.LONGS.set(nonce, 0, (long) Gcm.LONGS.get(header, offset + SENDER_AT) ^ direction.sender);
         System.arraycopy(header, offset + COUNTER_AT, nonce, nonce.length - Integer.BYTES, Integer.BYTES);
         return new GCMParameterSpec(8 * Gcm.TAG_BYTES, nonce);
     }

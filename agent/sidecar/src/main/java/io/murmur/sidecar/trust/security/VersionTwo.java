@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There is no associated data. The salt, key id and swarm name determine the key, and the counter is the nonce, so
  * any change to the header is detected.
+ *
+ * <p>In version 4, a {@link NoncePrefix} takes the place of the salt's first half.
  */
 final class VersionTwo {
     static final int HEADER_BYTES = 25;
@@ -34,6 +36,7 @@ final class VersionTwo {
     private static final int CIPHERS = 512;
 
     private final Use use;
+    private final int prefixBytes;
     private final SecureRandom random;
     private final IdentityHashMap<Keyring.Key, SessionKeys> derivations = new IdentityHashMap<>();
     private final Map<Sender, Session> sessions;
@@ -45,6 +48,9 @@ final class VersionTwo {
     /** What is encrypted. Each use has its own keys, so that a changed version byte is detected. */
     enum Use {
         DATAGRAMS("murmur envelope 2 ", Gcm.COUNTER_MAX),
+        /** Datagrams of version 2 with a session each, whose nonce no snapshot can repeat. */
+        SINGLE("murmur envelope 2 ", 0),
+        PREFIXED("murmur envelope 4 ", Gcm.COUNTER_MAX),
         /**
          * Each has a session of its own. A holder of the swarm's key that knew a lasting salt could send its highest
          * counter, and so make all further greetings of that agent look like replays.
@@ -73,6 +79,7 @@ final class VersionTwo {
 
     VersionTwo(Use use, Keyring keyring, int sendersMax, SecureRandom random) {
         this.use = use;
+        this.prefixBytes = use == Use.PREFIXED ? Long.BYTES : 0;
         this.sessions = new LruMap<>(sendersMax);
         this.random = random;
         keyring(keyring);
@@ -109,22 +116,27 @@ final class VersionTwo {
         return (int) Gcm.INTS.get(bytes, offset + COUNTER_AT) & Gcm.COUNTER_MAX;
     }
 
-    private static Sender sender(Keyring.Key key, byte[] bytes, int offset) {
+    private Sender sender(Keyring.Key key, byte[] bytes, int offset) {
         int at = offset + SALT_AT;
-        return new Sender(key.id(), (long) Gcm.LONGS.get(bytes, at), (long) Gcm.LONGS.get(bytes, at + Long.BYTES));
+        return new Sender(key.id(), prefixBytes > 0 ? 0 : (long) Gcm.LONGS.get(bytes, at), (long)
+                Gcm.LONGS.get(bytes, at + Long.BYTES));
     }
 
     /** Encrypts a stamp and the datagram after it. The caller has written the first five bytes of the header. */
-    int seal(Keyring.Key key, byte[] bytes, int offset, int length, byte[] into) throws GeneralSecurityException {
+    int seal(Keyring.Key key, long prefix, byte[] bytes, int offset, int length, byte[] into)
+            throws GeneralSecurityException {
         OwnSession session = Objects.requireNonNull(own.get(key));
         SecretKeySpec sessionKey = session.key;
         if (session.counter > use.counterMax || sessionKey == null) {
             random.nextBytes(session.salt);
-            sessionKey = derivation(key).derive(session.salt, 0);
+            sessionKey = derive(key, session.salt, 0);
             session.key = sessionKey;
             session.counter = 0;
         }
         System.arraycopy(session.salt, 0, into, SALT_AT, session.salt.length);
+        if (prefixBytes > 0) {
+            Gcm.LONGS.set(into, SALT_AT, prefix);
+        }
         Gcm.INTS.set(into, COUNTER_AT, (int) session.counter++);
         init(encryptor, Cipher.ENCRYPT_MODE, sessionKey, into, 0);
         return HEADER_BYTES + encryptor.doFinal(bytes, offset, length, into, HEADER_BYTES);
@@ -138,7 +150,7 @@ final class VersionTwo {
         Session session = sessions.get(sender);
         boolean known = session != null;
         if (session == null) {
-            session = new Session(derivation(key).derive(bytes, offset + SALT_AT), new ReplayWindow());
+            session = new Session(derive(key, bytes, offset + SALT_AT), new ReplayWindow());
         } else if (!session.window.admits(count)) {
             return OpenResult.REPLAYED;
         }
@@ -158,12 +170,14 @@ final class VersionTwo {
 
     private void init(Cipher cipher, int mode, SecretKeySpec key, byte[] header, int offset)
             throws GeneralSecurityException {
+        System.arraycopy(header, offset + SALT_AT, nonce, 0, prefixBytes);
         System.arraycopy(header, offset + COUNTER_AT, nonce, nonce.length - Integer.BYTES, Integer.BYTES);
         cipher.init(mode, key, new GCMParameterSpec(8 * Gcm.TAG_BYTES, nonce));
     }
 
-    private SessionKeys derivation(Keyring.Key key) {
-        return Objects.requireNonNull(derivations.get(key));
+    private SecretKeySpec derive(Keyring.Key key, byte[] bytes, int saltAt) {
+        return Objects.requireNonNull(derivations.get(key))
+                .derive(bytes, saltAt + prefixBytes, SessionKeys.SALT_BYTES - prefixBytes);
     }
 
     private Cipher decryptor(int slot) {

@@ -85,7 +85,22 @@ class SecureChannelTest {
 
         wire.deliver(new Packet(ada.address, bob.address, wire.seal(2, wire.probe(ada.owner.id()))));
         bob.probe(ada.address);
-        assertEquals(List.of(2), versions(wire.settle(_ -> false)), "once it has sent");
+        assertEquals(List.of(4), versions(wire.settle(_ -> false)), "once it has sent, what it announced");
+    }
+
+    @Test
+    void aSilentAddressIsSentAVersionThatEveryReleaseReads() {
+        End bob = wire.start(2, 2);
+        End eve = wire.start(3, 2);
+        assertTrue(eve.reaches(bob));
+
+        for (int i = 0; i < Peers.UNANSWERED_MAX + 2; i++) {
+            bob.probe(eve.address);
+        }
+        wire.pass(Wire.SECOND);
+        bob.probe(eve.address);
+
+        assertEquals(List.of(4, 4, 4, 2, 4, 2), versions(wire.settle()));
     }
 
     @Test

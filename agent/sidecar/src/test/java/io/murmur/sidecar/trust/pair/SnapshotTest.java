@@ -35,7 +35,8 @@ class SnapshotTest {
         ada = wire.start(1, version);
         bob = wire.start(2, version);
         eve = wire.start(3, version);
-        assertTrue(reaches(bob) && reaches(eve));
+        assertTrue(reaches(bob) && reaches(eve) && bob.reaches(ada) && eve.reaches(ada));
+        assertTrue(reaches(bob) && reaches(eve), "in the sessions for known peers");
     }
 
     @Test
@@ -62,11 +63,11 @@ class SnapshotTest {
 
         reaches(bob);
         assertTrue(reaches(bob) && reaches(eve) && eve.reaches(ada));
-        assertEquals(1, repeatedNonces());
+        assertEquals(0, repeatedNonces());
     }
 
     @Test
-    void aSnapshotThatIsRestoredAgainAndAgainRepeatsAtMostOneNonceForEachPeer() {
+    void aSnapshotThatIsRestoredAgainAndAgainRepeatsNoNonce() {
         Runnable snapshot = ada.snapshot();
         for (int restore = 1; restore <= 5; restore++) {
             for (int i = 0; i < 10; i++) {
@@ -78,18 +79,33 @@ class SnapshotTest {
             reaches(eve);
         }
 
-        assertTrue(repeatedNonces() <= 2 * 5, () -> repeatedNonces() + " nonces");
+        assertEquals(0, repeatedNonces());
+    }
+
+    @Test
+    void clonesThatHearNothingRepeatNoNonce() {
+        End stranger = wire.start(4, 2);
+        Runnable snapshot = ada.snapshot();
+        for (int clone = 0; clone < 20; clone++) {
+            snapshot.run();
+            for (int i = 0; i < 10; i++) {
+                List.of(bob, eve, stranger).forEach(peer -> reaches(peer, _ -> false));
+            }
+        }
+
+        assertEquals(0, repeatedNonces());
     }
 
     @Test
     void peersThatReportNoReplaysAreReachedAfterASilence() {
+        Predicate<Packet> lasting = packet -> !isReplayReport(packet) && packet.version() != 2;
         rewindAfter(Wire.SECOND);
         for (int step = 0; step < SnapshotWatch.SILENCE_STEPS; step++) {
             wire.pass(SnapshotWatch.SILENCE_STEP_NANOS);
-            assertFalse(reaches(bob, packet -> !isReplayReport(packet)));
+            assertFalse(reaches(bob, lasting));
         }
 
-        assertTrue(reaches(bob, packet -> !isReplayReport(packet)));
+        assertTrue(reaches(bob, lasting) || reaches(bob, lasting));
     }
 
     @Test
@@ -174,7 +190,7 @@ class SnapshotTest {
         }
         wire.pass(Wire.SECOND);
 
-        assertTrue(reaches(bob));
+        assertTrue(reaches(bob) && reaches(bob));
         assertEquals(2, sessionsWith(bob));
     }
 
@@ -202,7 +218,7 @@ class SnapshotTest {
     }
 
     private Packet lastDatagram(End peer) {
-        assertTrue(reaches(peer));
+        assertTrue(peer.reaches(ada) && reaches(peer));
         return sent.getLast();
     }
 
@@ -226,6 +242,7 @@ class SnapshotTest {
     private long sessionsWith(End peer) {
         return sent.stream()
                 .filter(packet -> packet.to().equals(peer.address) && packet.version() != Envelope.HOST_MESSAGE)
+                .filter(packet -> packet.version() != 2) // each has a session of its own
                 .map(SnapshotTest::session)
                 .distinct()
                 .count();

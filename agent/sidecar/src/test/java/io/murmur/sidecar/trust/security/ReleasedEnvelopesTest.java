@@ -33,8 +33,17 @@ class ReleasedEnvelopesTest {
     }
 
     @Test
+    void versionFourOpens() {
+        assertEquals(
+                OpenResult.OPENED,
+                open("04ecd314c1273dbdf5ca0bd22dfce406959d87051f0000000050e724e8edece82afdf0f89f7f3bde96212f04"
+                        + "67696f2dc777f1b11d06a9051e08814ced378fe16e36cb93632643c9979f80"));
+        assertEquals(1_797_552_000_000L, receiver.sentMillis());
+    }
+
+    @Test
     void anUnknownVersionIsRejectedAsSuch() {
-        assertEquals(OpenResult.OTHER_VERSION, open("04ecd314c1" + "00".repeat(60)));
+        assertEquals(OpenResult.OTHER_VERSION, open("05ecd314c1" + "00".repeat(60)));
     }
 
     @Test
@@ -42,7 +51,7 @@ class ReleasedEnvelopesTest {
         byte[] sealed = new byte[1_200];
         int length = receiver.seal(2, new byte[Envelope.STAMP_BYTES + 1], Envelope.STAMP_BYTES, 1, sealed);
         assertEquals(OpenResult.OPENED, receiver.open(sealed, 0, length));
-        assertEquals("fff8", HexFormat.of().formatHex(receiver.plain(), 0, 2));
+        assertEquals("fff0", HexFormat.of().formatHex(receiver.plain(), 0, 2));
     }
 
     private OpenResult open(String hex) {
