@@ -144,7 +144,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -211,7 +211,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/entries/{key}:
@@ -407,7 +407,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -502,7 +502,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/proofs/{key}:
@@ -723,7 +723,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/watch:
@@ -961,7 +961,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets/{set}/watch:
@@ -1135,7 +1135,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -1207,7 +1207,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps:
@@ -1351,7 +1351,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}/watch:
@@ -1532,7 +1532,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -1604,7 +1604,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maxima:
@@ -1752,7 +1752,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maxima/{maximum}/watch:
@@ -1938,7 +1938,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/minima/{minimum}/watch:
@@ -2127,7 +2127,7 @@ paths:
           description: "`outcome-unknown`: The outcome is unknown. `copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2190,7 +2190,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/counters/{counter}/watch:
@@ -2718,7 +2718,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/questions/{question}:
@@ -2808,7 +2808,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/questions/{question}/answer:
@@ -2853,7 +2853,7 @@ paths:
           description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`not-saved`: The agent's disk is failing."
+          description: "`not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/decisions/{question}/certificate:
@@ -3092,7 +3092,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/epoch/support:
@@ -3141,7 +3141,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/post-quantum/key:
@@ -3212,7 +3212,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/decisions/{question}/post-quantum-certificate:
@@ -3407,7 +3407,7 @@ paths:
           description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`not-saved`: The agent's disk is failing."
+          description: "`not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/censuses/{question}:
@@ -3482,7 +3482,7 @@ paths:
           description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`not-saved`: The agent's disk is failing."
+          description: "`not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/censuses/{question}/answer:
@@ -3527,7 +3527,7 @@ paths:
           description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`not-saved`: The agent's disk is failing."
+          description: "`not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/censuses/{question}/certificate:
@@ -3622,7 +3622,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     get:
@@ -3776,7 +3776,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/authority/passports:
@@ -3827,7 +3827,58 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/authority/deletions:
+    post:
+      operationId: postAuthorityDeletions
+      summary: "Deletes owned keys with tombstones that the authority has sealed, from `murmur delete --key`."
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Deleted"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "403":
+          $ref: "#/components/responses/Problem"
+          description: "`forged`: The authority did not sign this."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger/{key}:
@@ -4422,7 +4473,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sessions:
@@ -4934,7 +4985,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/queries/{name}:
@@ -5005,7 +5056,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     get:
@@ -5772,7 +5823,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     get:
@@ -5898,7 +5949,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/aggregates/{aggregate}/watch:
@@ -6034,7 +6085,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -6078,7 +6129,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/choose:
@@ -6375,7 +6426,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -6427,7 +6478,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services/{service}/watch:
@@ -6656,7 +6707,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -6700,7 +6751,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/reload:
@@ -7080,7 +7131,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/passport-request:
@@ -7183,7 +7234,7 @@ paths:
           description: "`not-an-issuer`: The agent issues no passports."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     get:
@@ -7252,7 +7303,7 @@ paths:
           description: "`not-found`: Not found. `not-an-issuer`: The agent issues no passports."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`not-saved`: The agent's disk is failing."
+          description: "`not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/issuers:
@@ -7323,7 +7374,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
 components:
@@ -8693,6 +8744,11 @@ components:
           items:
             type: string
           description: passports that a former authority signed itself
+        deletions:
+          type: array
+          items:
+            type: string
+          description: "some tombstones of owned keys, in hexadecimal; older releases omit it"
     Gap:
       description: Something that a trace lacks.
       type: object

@@ -43,7 +43,10 @@ class CheckedEntry:
         if seal:
             is_valid = _seals(seal, self.content_hash) and self.writer.startswith(self.owner)
             require(is_valid, "the entry's seal is not valid")
-        if writers := split_key(key)[0]:
+        writers, name = split_key(key)
+        # As for an absent key, the signers vouch that it was the authority that deleted an owned one.
+        is_deletion = bool(seal) and self.kind == TOMBSTONE and not name.startswith(b"murmur/")
+        if writers and not is_deletion:
             may_write = any(writer.startswith(self.writer or self.owner) for writer in writers)
             require(may_write, "the entry is not from one of its key's writers")
 

@@ -6,4 +6,9 @@ import io.murmur.protocol.state.Entry;
 @FunctionalInterface
 public interface Verifier {
     boolean genuine(Entry entry);
+
+    /** Returns whether an entry's owner may write its key, provided that the entry is genuine. */
+    default boolean isAuthorised(Entry entry) {
+        return entry.isAuthorised();
+    }
 }

@@ -231,6 +231,13 @@ public final class Entry implements Trie.Leaf {
         return OwnedName.admits(bytes, EntryLayout.HEADER_BYTES, keyLength(), owner());
     }
 
+    /** Returns whether this deletes an application's owned key, and is not from a writer. Only the authority may. */
+    public boolean isForeignDeletion() {
+        return isTombstone()
+                && !isAuthorised()
+                && !Objects.requireNonNull(OwnedName.read(keyBytes())).isReserved();
+    }
+
     /** Returns whether the key restricts its writers. */
     public boolean isOwned() {
         return OwnedName.isOwned(bytes, EntryLayout.HEADER_BYTES, keyLength());

@@ -66,7 +66,10 @@ public final class AgentCalls {
         return switch (reason) {
             case KEY_SIZE ->
                 Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
-            case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only its writers may change it");
+            case KEY_OWNER ->
+                Problem.of(
+                        ProblemKind.KEY_OWNER,
+                        "only its writers may change it. If they are gone, `murmur delete --key` deletes it with the authority's key");
             case VALUE_SIZE -> Problem.of(ProblemKind.VALUE_SIZE, "the limit is " + limits.valueBytesMax() + " bytes");
             case FULL ->
                 Problem.of(

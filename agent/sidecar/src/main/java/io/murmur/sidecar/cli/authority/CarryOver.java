@@ -2,15 +2,18 @@ package io.murmur.sidecar.cli.authority;
 
 import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.feature.authority.AuthorityDeletions;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.FormerDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.security.ProofCheck;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.SignedEpoch;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +82,19 @@ final class CarryOver {
                         ? successor.carry(each)
                         : null,
                 "/v1/authority/passports");
-        return sent.size() > before;
+        return carryDeletions(Objects.requireNonNullElse(listed.deletions(), List.of())) || sent.size() > before;
+    }
+
+    /** An agent that joins later would refuse the predecessor's tombstones, and so never match its peers. */
+    private boolean carryDeletions(List<String> listed) {
+        List<Entry> tombstones = listed.stream()
+                .flatMap(text ->
+                        Stream.ofNullable(ProofCheck.entry(HexFormat.of().parseHex(text), hasher)))
+                .filter(entry -> AuthorityDeletions.isSealedBy(former, entry))
+                .map(entry -> successor.delete(entry.scope(), entry.keyBytes(), entry.version() + 1))
+                .toList();
+        new OwnedKeyDeleter(client, successor).publish(tombstones);
+        return !tombstones.isEmpty();
     }
 
     /** Saves each voter set before it is published, so that an interruption cannot lose the last one. */

@@ -1,12 +1,18 @@
 package io.murmur.sidecar.cli.kv;
 
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.authority.OwnedKeyDeleter;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.feature.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -45,33 +51,55 @@ public final class DeleteCommand extends ApiCommand {
             description = "Delete only if this agent's copy of the entry has this version.")
     private @Nullable String version;
 
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description =
+                    "With --writers: the authority's secret key, which is not sent. It deletes the owned keys of other agents, such as those that are gone.")
+    private @Nullable Path authorityKey;
+
     @Mixin
     private MissingOption missing = new MissingOption();
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if ((key == null) == prefixes.isEmpty()) {
             throw new Failure(Failure.MISUSE, "delete needs either a KEY or --prefix");
         }
         String name = key;
-        return name == null ? missing.exitCode(deleteAll() > 0) : missing.run(this, () -> delete(name));
+        if (name != null && authorityKey == null) {
+            return missing.run(this, () -> delete(name));
+        }
+        if (version != null || !copies.parameter().isEmpty()) {
+            throw new Failure(Failure.MISUSE, "--prefix and --key cannot be used with --if-match or --copies");
+        }
+        String query = scope.parameter()
+                + writers.parameter()
+                + Client.repeated("prefix", name == null ? prefixes : List.of(name));
+        int deleted = authorityKey == null ? deleteAll(query) : deleteAsAuthority(query, authorityKey);
+        DeletedDocument all = new DeletedDocument(deleted, false);
+        out().println(json() ? Json.text(all) : deleted + (deleted == 1 ? " key deleted" : " keys deleted"));
+        return missing.exitCode(deleted > 0);
+    }
+
+    private int deleteAsAuthority(String query, Path file) throws IOException {
+        if (!writers.isOwned()) {
+            throw new Failure(Failure.MISUSE, "--key needs --writers, because any agent may delete other keys");
+        }
+        byte[] only = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
+        return new OwnedKeyDeleter(client(), SigningCommand.authority(file))
+                .delete(query, scope.scope(), name -> only == null || Arrays.equals(name, only));
     }
 
     /** Repeats the request until no key is left, because each request deletes a limited number. */
-    private int deleteAll() {
-        if (version != null || !copies.parameter().isEmpty()) {
-            throw new Failure(Failure.MISUSE, "--prefix cannot be used with --if-match or --copies");
-        }
-        String path = "/v1/entries?" + scope.parameter() + writers.parameter() + Client.repeated("prefix", prefixes);
+    private int deleteAll(String query) {
         int deleted = 0;
         boolean more = true;
         while (more) {
-            DeletedDocument done = Json.read(client().delete(path, Map.of()), DeletedDocument.class);
+            DeletedDocument done = Json.read(client().delete("/v1/entries?" + query, Map.of()), DeletedDocument.class);
             deleted += done.deleted();
             more = done.more();
         }
-        DeletedDocument all = new DeletedDocument(deleted, false);
-        out().println(json() ? Json.text(all) : deleted + (deleted == 1 ? " key deleted" : " keys deleted"));
         return deleted;
     }
 

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.authority;
 
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON documents of the authority's routes. Their comments become the API's descriptions. */
 public final class AuthorityDocuments {
@@ -34,8 +35,13 @@ public final class AuthorityDocuments {
      * @param revocations revocations of former authorities
      * @param epochs voter sets and checkpoints, oldest first
      * @param passports passports that a former authority signed itself
+     * @param deletions some tombstones of owned keys, in hexadecimal; older releases omit it
      */
-    public record FormerDocument(List<String> revocations, List<String> epochs, List<String> passports) {}
+    public record FormerDocument(
+            List<String> revocations,
+            List<String> epochs,
+            List<String> passports,
+            @Nullable List<String> deletions) {}
 
     /**
      * A plan or passport that the agent has published.

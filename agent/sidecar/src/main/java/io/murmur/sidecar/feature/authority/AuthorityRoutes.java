@@ -24,6 +24,7 @@ import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthorityDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthoritySetDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.FormerDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.PublishedDocument;
+import io.murmur.sidecar.feature.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.feature.voting.VotingPreconditions;
@@ -77,7 +78,22 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
                         .binaryRequestBody()
                         .responds(PublishedDocument.class)
                         .writesEntries()
+                        .problems(ProblemKind.NO_AUTHORITY, ProblemKind.FORGED),
+                Route.post(
+                                "/v1/authority/deletions",
+                                request -> ApiResponse.json(200, deletions().apply(request.body())))
+                        .role(AccessRole.ADMIN)
+                        .summary(
+                                "Deletes owned keys with tombstones that the authority has sealed, from `murmur delete --key`.")
+                        .binaryRequestBody()
+                        .responds(DeletedDocument.class)
+                        .writesEntries()
                         .problems(ProblemKind.NO_AUTHORITY, ProblemKind.FORGED));
+    }
+
+    private AuthorityDeletions deletions() throws ApiException {
+        var _ = trusted();
+        return new AuthorityDeletions(voting.node(), admission.authorities());
     }
 
     private List<Bytes> trusted() throws ApiException {
@@ -119,7 +135,8 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
                         .map(SwarmFile.REVOCATION::text)
                         .toList(),
                 former.epochs().stream().map(SwarmFile.FOUNDING::text).toList(),
-                former.passports().stream().map(SwarmFile.PASSPORT::text).toList());
+                former.passports().stream().map(SwarmFile.PASSPORT::text).toList(),
+                deletions().former());
     }
 
     private PublishedDocument plan(byte[] body) throws ApiException {

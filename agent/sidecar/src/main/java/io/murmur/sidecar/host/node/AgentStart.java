@@ -21,6 +21,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.host.store.RestoredState;
 import io.murmur.sidecar.host.store.Store;
+import io.murmur.sidecar.trust.pair.Admission;
 import io.murmur.sidecar.trust.security.BatchSigner;
 import io.murmur.sidecar.trust.security.SealVerifier;
 import java.lang.System.Logger;
@@ -33,7 +34,7 @@ import java.util.List;
  *
  * @param extension creates the protocol that runs alongside gossip
  */
-record AgentStart(Config config, Store store, NettyHost host, Extension.Factory extension) {
+record AgentStart(Config config, Store store, NettyHost host, Admission admission, Extension.Factory extension) {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.node.AgentStart");
 
     /** The cache must hold what the {@link SealWorker} verifies in advance. */
@@ -53,14 +54,14 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
         boolean signed = config.security().signatures() == Signatures.ED25519;
         Signer signer = signed ? signer() : content -> new byte[0];
         int signatures = Math.max(SIGNATURES_MIN, heap.seals(config.caches().verified()));
-        Verifier verifier = signed ? new SealVerifier(hasher, signatures) : entry -> true;
+        Verifier verifier = signed ? new SealVerifier(hasher, signatures, admission::isAuthority) : entry -> true;
         RecentEntries entries =
                 new RecentEntries(hasher, limits, config.caches().decoded());
         Toolkit tools = new Toolkit(hasher, entries, Transitions.COMPUTED, verifier);
         long seed = new SecureRandom().nextLong();
         Identity identity = new Identity(self, signer, seed, restored.lastVersion());
         long foreign = restored.entries().stream()
-                .filter(entry -> !entry.isAuthorised())
+                .filter(entry -> !verifier.isAuthorised(entry))
                 .count();
         if (foreign > 0) {
             LOG.log(
@@ -68,8 +69,8 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
                     "dropped {0} saved entries whose authors are not among the writers of their keys",
                     foreign);
         }
-        State state = state(restored, heap.entries(), false).collect(restored.watermark());
-        State home = state(restored, heap.home(), true);
+        State state = state(restored, heap.entries(), false, verifier).collect(restored.watermark());
+        State home = state(restored, heap.home(), true, verifier);
         host.start(identity, config, tools, state, home, seeds, address, restored, extension);
     }
 
@@ -79,11 +80,11 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
 
     /**
      * Returns the entire saved state, even if the limits have been lowered since. Omits entries under an owned key
-     * whose author is not one of its writers, which earlier releases accepted. The next save removes those from disk.
+     * whose author is not one of its writers, which earlier releases accepted, or a former authority. The next save removes those from disk.
      */
-    static State state(RestoredState restored, Limits limits, boolean home) {
+    static State state(RestoredState restored, Limits limits, boolean home, Verifier verifier) {
         List<Entry> entries = restored.entries().stream()
-                .filter(entry -> (entry.scope() == Scope.AGENT) == home && entry.isAuthorised())
+                .filter(entry -> (entry.scope() == Scope.AGENT) == home && verifier.isAuthorised(entry))
                 .toList();
         return State.empty(limits).join(State.of(entries));
     }

@@ -155,7 +155,7 @@ public final class Node implements AutoCloseable {
             boolean wildcard = bound.getAddress().isAnyLocalAddress();
             host.port().respondFrom(wildcard ? address.ambiguous(links) : List.of());
             own.address().start(address.address());
-            AgentStart start = new AgentStart(config, store, host, protocols.extension(config, store));
+            AgentStart start = new AgentStart(config, store, host, admission, protocols.extension(config, store));
             Member self = start.self(address.address(), Member.following(restored.incarnation(), config.ephemeral()));
             store.saveIncarnation(self.incarnation());
             Node node = new Node(config, loop, store, host, start, self, address, own, troubles);

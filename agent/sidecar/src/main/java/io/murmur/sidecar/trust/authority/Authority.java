@@ -5,6 +5,9 @@ import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.PostQuantumKey;
@@ -115,6 +118,12 @@ public final class Authority {
      */
     public Attestation attest(Epoch epoch, List<Hash> fingerprints) {
         return Attestation.of(epoch, clock.millis(), fingerprints, new PostQuantumKey(key), key, hasher);
+    }
+
+    /** Returns a tombstone for an owned key, which agents accept although the authority is none of its writers. */
+    public Entry delete(Scope scope, byte[] ownedKey, long version) {
+        Entry tombstone = Entry.tombstone(new Origin(version, key.id(), scope), ownedKey, hasher);
+        return tombstone.sealed(key.seal(tombstone.contentHash()));
     }
 
     public Bytes publicKey() {

@@ -40,4 +40,9 @@ public interface Admission {
 
     /** Called when an agent refuses this one. The reason is only a hint: any holder of the swarm's key can send it. */
     default void refusedBy(Address peer, Refusal reason) {}
+
+    /** Returns whether a public key is that of an authority which this agent trusts. */
+    default boolean isAuthority(Bytes key) {
+        return false;
+    }
 }

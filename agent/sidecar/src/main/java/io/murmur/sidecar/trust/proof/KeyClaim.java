@@ -71,8 +71,10 @@ public record KeyClaim(
             NotProvedException.unless(
                     entry.scope() == Scope.SWARM && key.equals(Bytes.of(entry.keyBytes())),
                     "the entry has another key");
+            // As for an absent key, the signers vouch that it was the authority that deleted an owned one.
+            SealVerifier seals = new SealVerifier(hasher, 1, _ -> true);
             NotProvedException.unless(
-                    entry.sealLength() == 0 ? entry.isAuthorised() : new SealVerifier(hasher, 1).genuine(entry),
+                    entry.sealLength() == 0 ? entry.isAuthorised() : seals.genuine(entry),
                     "the entry is not the one that its owner signed");
         }
     }

@@ -5,8 +5,10 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.wire.Bytes;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ public final class SealVerifier implements Verifier {
     private static final int NODES = 256;
 
     private final Hasher hasher;
+    private final Predicate<Bytes> isAuthority;
     private final @Nullable SignedHash[] signatures;
     private final @Nullable Node[] nodes = new Node[NODES];
     private final PublicKeys keys = new PublicKeys();
@@ -33,6 +36,12 @@ public final class SealVerifier implements Verifier {
      * @param verifiedMax the capacity of the cache; at least 1
      */
     public SealVerifier(Hasher hasher, int verifiedMax) {
+        this(hasher, verifiedMax, _ -> false);
+    }
+
+    /** Likewise, and accepts the deletions of owned keys that an authority, given by its public key, has sealed. */
+    public SealVerifier(Hasher hasher, int verifiedMax, Predicate<Bytes> isAuthority) {
+        this.isAuthority = isAuthority;
         this.hasher = hasher;
         this.signatures = new SignedHash[verifiedMax];
     }
@@ -49,6 +58,17 @@ public final class SealVerifier implements Verifier {
     }
 
     @Override
+    public boolean isAuthorised(Entry entry) {
+        return entry.isAuthorised() || isDeletionByAuthority(entry);
+    }
+
+    private boolean isDeletionByAuthority(Entry entry) {
+        return entry.isForeignDeletion()
+                && isSealed(entry)
+                && isAuthority.test(Bytes.copyOf(entry.seal(), 0, OwnerKey.PUBLIC_BYTES));
+    }
+
+    @Override
     public boolean genuine(Entry entry) {
         if (!isSealed(entry)) {
             return false;
@@ -61,7 +81,7 @@ public final class SealVerifier implements Verifier {
         }
         // a 64-bit id is short enough to collide on purpose, so owned keys list more bits of their writers' identities
         return signature.signer().prefix() == entry.owner()
-                && OwnedName.admits(entry.keyBytes(), signature.signer())
+                && (OwnedName.admits(entry.keyBytes(), signature.signer()) || isDeletionByAuthority(entry))
                 && signature.isValid();
     }
 

@@ -44,7 +44,10 @@ class AgentStartTest {
                 .toList();
         Limits lower = new Limits(8, 8, 1, 100);
         State restored = AgentStart.state(
-                new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(), saved, null), lower, false);
+                new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(), saved, null),
+                lower,
+                false,
+                _ -> true);
         assertTrue(restored.bytes() > bytes);
         assertEquals(count, restored.size());
         assertEquals(lower, restored.limits());
@@ -62,7 +65,7 @@ class AgentStartTest {
                     new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(), List.of(entry), null);
             assertEquals(
                     writer < 3 ? 1 : 0,
-                    AgentStart.state(saved, Limits.DEFAULT, false).size());
+                    AgentStart.state(saved, Limits.DEFAULT, false, _ -> true).size());
         }
     }
 }

@@ -98,7 +98,8 @@ final class ModelledSwarm implements AutoCloseable {
     void start(int index) throws StoreException {
         try (DiskStore store = open(index)) {
             RestoredState restored = store.restored();
-            State state = AgentStart.state(restored, SETTINGS.limits(), false).collect(restored.watermark());
+            State state = AgentStart.state(restored, SETTINGS.limits(), false, _ -> true)
+                    .collect(restored.watermark());
             swarm.reboot(
                     index,
                     state,
