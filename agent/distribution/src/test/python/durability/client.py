@@ -54,7 +54,7 @@ class Client:
             status, text = 0, b"{}"
         response = json.loads(text)
         problem = response.get("type", "").rpartition(":")[2]
-        assert status not in (400, 403, 405), f"{method} {path}: {response}"
+        assert status not in (400, 403, 405) and (status, path) != (413, "entries"), f"{method} {path}: {response}"
         if status == 200 or problem == "copies":
             confirmed: int = copies if status == 200 else response["copies"]
             if process.agent.ephemeral:  # it counts itself, but needs a peer to succeed

@@ -208,7 +208,7 @@ class Author:
 
     def write_briefly(self, agent: Agent, copies: int = 1) -> None:
         """Sends few requests, because each may wait for a save that never comes."""
-        size, count = self.random.choice([(7000, 64), (7000, 128), (4000, 200)])
+        size, count = self.random.choice([(7000, 64), (5000, 128), (300, 128)])
         self.steps.append(Put(agent.name, self.new_key(), size, count, copies, "batch"))
         self.steps.append(Put(agent.name, self.new_key(), self.random.choice([10, INLINE_MAX]), 8, copies))
 
