@@ -42,7 +42,7 @@ def crowd(build: Build, size: int, scale: float) -> Sample:
             "private memory of the median agent, MB": median(agent.private_mb() for agent in agents),
             "private memory of the largest, MB": max(agent.private_mb() for agent in agents),
             "memory of all (PSS), MB": sum(agent.proportional_mb() for agent in agents),
-            "groups": agents[0].get("count")["groups"],
+            "groups": agents[0].get("count?partial=true")["groups"],
             "still healthy (1) or not (0)": int(not found),
             "agents that declared a live member dead": accusers,
         }
@@ -65,7 +65,7 @@ def fault(agents: Sequence[Agent]) -> str:
         if "leader" not in agent.get("leader"):
             return f"{agent.log.stem} has no leader"
     for agent in agents[0], agents[-1]:
-        members, count = agent.get("members?status=live&limit=1"), agent.get("count")
+        members, count = agent.get("members?status=live&limit=1"), agent.get("count?partial=true")
         if "coverage" not in members or "partial" not in count:
             return f"{agent.log.stem} cannot count the swarm"
         if wrong := wrong_answer(len(agents), members, count):

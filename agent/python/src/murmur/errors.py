@@ -64,7 +64,7 @@ class LockLost(MurmurError):
 
 
 class PartialAnswer(MurmurError):
-    """A list would lack a part of the swarm. Pass `partial=True` to accept that."""
+    """A list or an aggregate would lack a part of the swarm. Pass `partial=True` to accept that."""
 
 
 class InvalidProof(MurmurError):

@@ -109,7 +109,7 @@ def sample(
         asked = time.monotonic()
         running = {agent for agent, start in starts.items() if start.done()}
         try:
-            count, pages = ask(half, "count"), [ask(half, "members?limit=1000")]
+            count, pages = ask(half, "count?partial=true"), [ask(half, "members?limit=1000")]
             while after := pages[-1].get("next"):
                 pages.append(ask(half, f"members?after={after}"))
         except (OSError, HTTPException) as failure:

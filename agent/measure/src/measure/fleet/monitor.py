@@ -119,7 +119,7 @@ class Monitor:
         self.gathers += 1
         seed = SEEDS[self.gathers % len(SEEDS)]
         try:
-            members, count = ask(seed, "members?status=live&limit=1"), ask(seed, "count")
+            members, count = ask(seed, "members?status=live&limit=1"), ask(seed, "count?partial=true")
             wrong = health.wrong_answer(len(self.fleet.members), members, count)
         except (OSError, HTTPException) as failure:
             wrong = f"no answer: {failure}"

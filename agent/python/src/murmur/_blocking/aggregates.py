@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from .._wire import Document, escape, query
+from ..errors import PartialAnswer, Unavailable
 from ..swarm import Aggregate
 from .connection import Connection
 from .watch import Feed, Watch
@@ -27,14 +28,27 @@ class Aggregates:
         """Returns the shape of each aggregate, by name."""
         return {d["name"]: d["shape"] for d in (self._connection.get("aggregates"))["aggregates"]}
 
-    def get(self, name: str, *, quantiles: Sequence[float] = (), fresh: bool = False) -> Aggregate:
-        """Returns the figures. With `fresh`, the agent gathers them even if they are published."""
-        target = _target(name) + query(quantiles=_fractions(quantiles), fresh=fresh)
-        return Aggregate._read(self._connection.get(target))
+    def get(
+        self, name: str, *, quantiles: Sequence[float] = (), fresh: bool = False, partial: bool = False
+    ) -> Aggregate:
+        """Returns the figures. With `fresh`, the agent gathers them even if they are published.
 
-    def watch(self, name: str, *, quantiles: Sequence[float] = ()) -> Watch[Aggregate | None]:
-        """Delivers the current figures and each change, or `None` when the aggregate is deleted."""
-        target = _target(name) + "/watch" + query(quantiles=_fractions(quantiles))
+        Raises `PartialAnswer` if they still cover only a part of the swarm after `timeout`, unless `partial` is set.
+        """
+        target = _target(name) + query(quantiles=_fractions(quantiles), fresh=fresh, partial=partial)
+        try:
+            return Aggregate._read(self._connection.get(target))
+        except Unavailable as error:
+            if error.kind == "partial":
+                raise PartialAnswer(str(error), error.kind, error.status) from None
+            raise
+
+    def watch(self, name: str, *, quantiles: Sequence[float] = (), partial: bool = False) -> Watch[Aggregate | None]:
+        """Delivers the current figures and each change, or `None` when the aggregate is deleted.
+
+        Figures that cover only a part of the swarm are skipped, unless `partial` is set.
+        """
+        target = _target(name) + "/watch" + query(quantiles=_fractions(quantiles), partial=partial)
         return Watch(self._connection, Feed(target, "aggregate", _figures))
 
     def report(self, name: str, value: float | str) -> None:

@@ -27,6 +27,7 @@ record Retries(int max) {
             "events",
             "contended",
             "joining",
+            "partial",
             "leaving",
             "no-quorum",
             "not-running",

@@ -47,6 +47,13 @@ class StartIT {
     }
 
     @Test
+    void theFirstReadOfANewAgentWaitsForTheSwarmsEntries() throws Exception {
+        agents.start(agents.builder("old")).run(context -> context.put("held", "old"));
+
+        assertEquals("old", agents.start(agents.builder("new")).call(context -> context.get("held")));
+    }
+
+    @Test
     @Tag("thorough")
     void agentsLeaveNoTraceInTheJvmAndLoadNoUnusedLibrary() throws Exception {
         Path output = directory.resolve("output");

@@ -62,7 +62,6 @@ public final class ReadinessChecker implements Checker {
             synchronisedDisks = new int[view.capacity()];
             Arrays.setAll(synchronisedDisks, agent -> view.process(agent) == null ? -1 : view.diskLosses(agent));
         }
-        starting.removeIf(each -> isOver(view, each));
         List<@Nullable State> before = Arrays.asList(readyStates);
         readyStates = new State[processes.length];
         // any agent may become the peer of one that is checked
@@ -82,6 +81,7 @@ public final class ReadinessChecker implements Checker {
                 }
             }
         }
+        starting.removeIf(each -> isOver(view, each));
     }
 
     private boolean isOver(ObservedSwarm view, Starting each) {

@@ -45,7 +45,8 @@ class PlantedFaultsScenarioTest {
         FLOOD("bounds hold"),
         SECOND_LEADER("at most one leader"),
         DROPPED_VALUE("only the deleted vanishes"),
-        READY_TOO_SOON("ready means synchronised");
+        READY_TOO_SOON("ready means synchronised"),
+        ANSWERS_TOO_SOON("ready means synchronised");
 
         final String invariant;
 
@@ -102,7 +103,7 @@ class PlantedFaultsScenarioTest {
 
     private static List<String> violated(Swarm swarm, Planted view) {
         Bounds bounds = Bounds.of(swarm.plan().settings(), swarm.capacity(), 0, false, false);
-        boolean restarts = view.plant == Plant.READY_TOO_SOON;
+        boolean restarts = view.plant == Plant.READY_TOO_SOON || view.plant == Plant.ANSWERS_TOO_SOON;
         Checkers checkers = new Checkers(bounds, new Removals(), List.of(), restarts);
         checkers.start(view);
         for (view.step = 1; view.step <= 3; view.step++) {
@@ -141,7 +142,7 @@ class PlantedFaultsScenarioTest {
 
         /** Peers that start together are exempt, so only the first of a cluster's agents in each group restarts. */
         private boolean restarts(int agent) {
-            return has(agent, Plant.READY_TOO_SOON) && planted.nextSetBit(agent / GROUP * GROUP) == agent;
+            return (has(agent, Plant.READY_TOO_SOON) || has(agent, Plant.ANSWERS_TOO_SOON)) && planted.nextSetBit(agent / GROUP * GROUP) == agent;
         }
 
         @Override
@@ -199,7 +200,17 @@ class PlantedFaultsScenarioTest {
 
         @Override
         public boolean isReady(int agent) {
-            return super.isReady(agent) && !(step == 1 && restarts(agent));
+            return super.isReady(agent) && !(restarts(agent) && (step == 1 || plant == Plant.ANSWERS_TOO_SOON));
+        }
+
+        @Override
+        public boolean isSynchronised(int agent) {
+            return isReady(agent);
+        }
+
+        @Override
+        public int diskLosses(int agent) {
+            return restarts(agent) && plant == Plant.ANSWERS_TOO_SOON ? 1 : 0;
         }
     }
 }

@@ -15,10 +15,21 @@ public final class Aggregates {
     private static final int DECIMAL_PLACES = 6;
 
     private final Connection agent;
+    private final boolean acceptsPart;
 
     /** Use {@link io.murmur.client.MurmurClient#aggregates} instead. */
     public Aggregates(Connection agent) {
+        this(agent, false);
+    }
+
+    private Aggregates(Connection agent, boolean acceptsPart) {
         this.agent = agent;
+        this.acceptsPart = acceptsPart;
+    }
+
+    /** Returns a view whose {@link #get} and {@link #watch} also deliver figures that cover only a part of the swarm. */
+    public Aggregates acceptingPartial() {
+        return new Aggregates(agent, true);
     }
 
     /** Defines an aggregate with count, sum, mean and extremes. */
@@ -46,17 +57,22 @@ public final class Aggregates {
 
     /**
      * Returns the figures over all live agents. In a tree this asks every group, unless the aggregate is published.
+     * If they stay partial, it fails with the kind {@code partial}.
      *
      * @param quantiles fractions from 0 to 1, for a histogram; by default 0.5, 0.9, 0.95 and 0.99
      */
     public Aggregate get(String name, double... quantiles) {
-        return Aggregate.of(agent.send(Request.get("aggregates", name).with("quantiles", join(quantiles))));
+        return Aggregate.of(agent.send(figures(Request.get("aggregates", name), quantiles)));
     }
 
-    /** Watches the figures: the current ones, then each change. */
+    /** Watches the figures: the current ones, then each change. Partial ones are skipped. */
     public Watch<Aggregate> watch(String name, double... quantiles) {
-        Request request = Request.get("aggregates", name, "watch").with("quantiles", join(quantiles));
+        Request request = figures(Request.get("aggregates", name, "watch"), quantiles);
         return agent.watchState(request, "aggregate", Aggregate::of);
+    }
+
+    private Request figures(Request request, double... quantiles) {
+        return request.with("quantiles", join(quantiles)).with("partial", acceptsPart ? "true" : "");
     }
 
     private static String join(double... quantiles) {

@@ -23,7 +23,7 @@ export function Aggregates({view}) {
 }
 
 export function Aggregate({view, subject: name}) {
-  const found = useJson('aggregates/' + encodeURIComponent(name));
+  const found = useJson('aggregates/' + encodeURIComponent(name) + '?partial=true');
   return html`
     <${Heading} title=${name} trail=${[['Aggregates', href(view)]]}>${found.data && html`<${Badge} text=${found.data.definition.shape}/>`}<//>
     <${Card} id="aggregate"><${Loaded} from=${found}>${({figures: {count, sum, mean, min, max, distinct, quantiles = [], top = [], error}, coverage}) => {

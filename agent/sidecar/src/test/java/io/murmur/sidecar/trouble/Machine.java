@@ -179,7 +179,7 @@ final class Machine implements AutoCloseable {
 
     /** Returns the agent's count of the whole swarm, or 0 if it has none. */
     int counted() throws IOException, InterruptedException {
-        return get("/v1/count").path("live").asInt();
+        return get("/v1/count?partial=true").path("live").asInt();
     }
 
     /** Returns the names of the members of the agent's group. */

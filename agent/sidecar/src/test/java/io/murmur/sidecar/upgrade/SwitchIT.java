@@ -49,7 +49,7 @@ class SwitchIT {
                     .path("coverage")
                     .path("partial")
                     .asBoolean());
-            assertTrue(agents.get(1, "/v1/count").path("partial").asBoolean());
+            assertTrue(agents.get(1, "/v1/count?partial=true").path("partial").asBoolean());
 
             agents.kill(LAST - 1);
             agents.kill(0);

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api.gather;
 
+import io.murmur.protocol.roster.Roster;
 import io.murmur.hierarchical.query.gather.Coverage;
 import io.murmur.hierarchical.query.gather.Gathered;
 import io.murmur.sidecar.api.http.Encodings;
@@ -74,6 +75,18 @@ public final class CoverageDocuments {
             return hierarchical || !node.view().awaitsMembers()
                     ? ofRoster(agents, hierarchical)
                     : of(Coverage.ofGroup(agents), Gathered.Outcome.PARTIAL, 0);
+        }
+
+        /**
+         * Returns this coverage for a sum or count. A flat agent that lists half of the lasting members as dead is as
+         * likely to be cut off from them, as in a tree.
+         */
+        public CoverageDocument ofTotal(Node node) {
+            Roster roster = node.view().roster();
+            boolean hasMajority = roster.dead() == 0 || roster.dead() < roster.live() - roster.ephemeral();
+            return partial || hasMajority || node.config().hierarchical()
+                    ? this
+                    : new CoverageDocument(scope, agents, groups, 0, roster.dead(), true, "missing", ageMillis);
         }
 
         /** Returns whether the answer is about the agent's group only, as was requested. */

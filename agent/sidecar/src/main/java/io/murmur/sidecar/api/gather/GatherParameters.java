@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api.gather;
 
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.hierarchical.query.gather.Gather;
 import io.murmur.hierarchical.query.gather.question.PagedQuery;
 import io.murmur.sidecar.api.http.ApiException;
@@ -25,11 +26,25 @@ public final class GatherParameters {
             "The maximum number of items in a page. A page may be shorter although more follow.",
             new Parameter.Range(1, PagedQuery.LIMIT_MAX),
             Integer.toString(PagedQuery.LIMIT_MAX));
+    public static final Parameter PARTIAL =
+            Parameter.flag("partial", "Whether to accept figures that cover only a part of the swarm.");
     public static final Parameter AFTER = Parameter.AFTER;
 
     private static final int ID_DIGITS = 16;
 
     private GatherParameters() {}
+
+    public static boolean acceptsPart(ApiRequest request) throws ApiException {
+        return request.choice(PARTIAL).equals("true");
+    }
+
+    /** Refuses a partial sum or count, which looks like a whole one, unless the request accepts it. */
+    public static void refusePart(ApiRequest request, String explanation) throws ApiException {
+        if (!acceptsPart(request)) {
+            throw new ApiException(
+                    ProblemKind.PARTIAL, explanation + ". To accept a part, pass partial=true or --partial");
+        }
+    }
 
     /** Returns the cursor of pages that are ordered by agent id; 0 for the first page. Throws if it is malformed. */
     public static long afterId(ApiRequest request) throws ApiException {

@@ -27,6 +27,8 @@ public final class PolledWatches {
     /** Reads a value on a worker thread. Calls may block, and never overlap. */
     @FunctionalInterface
     public interface Source {
+        /** Returns null while there is no value to send. */
+        @Nullable
         Snapshot read() throws ApiException;
     }
 

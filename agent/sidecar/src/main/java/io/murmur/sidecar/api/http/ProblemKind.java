@@ -152,7 +152,7 @@ public enum ProblemKind {
     PARTIAL(
             503,
             "Part of the swarm did not respond",
-            "The member was not found, but it may be in a group that did not respond."),
+            "A sum or count would [cover only a part](../operate/members.md#coverage-and-partial-answers), or what was not found may be in a group that did not respond."),
     NO_QUORUM(
             503,
             "The ledger is unavailable",

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.aggregate;
 
+import io.murmur.sidecar.cli.base.PartialOption;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
@@ -134,7 +135,7 @@ public final class AggregateCommand extends ApiCommand {
 
     @Command(
             name = "get",
-            description = "Show the figures of an aggregate over all live agents.",
+            description = "Show the figures of an aggregate over all live agents. Exits with 1 if they are still partial after 10 s.",
             footerHeading = "%nExamples:%n",
             footer = {
                 "  murmur aggregate get disk --quantiles 0.5,0.999",
@@ -165,11 +166,14 @@ public final class AggregateCommand extends ApiCommand {
         @Mixin
         private GatherOptions gather = new GatherOptions();
 
+    @Mixin
+    private PartialOption partial = new PartialOption();
+
         @Override
-        public Integer call() {
+        public Integer call() throws InterruptedException {
             String path = path(name) + "?fresh=" + fresh + "&proof=" + proof + Client.parameter("agent", agent)
                     + Client.parameter("quantiles", quantiles);
-            String response = gather.get(client(), path);
+            String response = partial.get(path, target -> gather.get(client(), target));
             AggregateDocument aggregate = proof || agent != null
                     ? showVerified(Json.read(response, AggregateDocument.class))
                     : show(response, AggregateDocument.class, AggregateText::print);
@@ -219,7 +223,7 @@ public final class AggregateCommand extends ApiCommand {
 
     @Command(
             name = "watch",
-            description = "Print the figures of an aggregate, and again after each change, until interrupted.")
+            description = "Print the figures of an aggregate, and again after each change, until interrupted. Skips partial ones.")
     static final class Watch extends ApiCommand {
         @Parameters(paramLabel = "NAME", description = NAME)
         private String name = "";
@@ -230,11 +234,14 @@ public final class AggregateCommand extends ApiCommand {
         @Option(names = "--count", paramLabel = "N", description = "Exit after N lines.")
         private long count = Long.MAX_VALUE;
 
+    @Mixin
+    private PartialOption partial = new PartialOption();
+
         @Override
         public Integer call() throws IOException {
             String path = path(name) + "/watch"
                     + Client.parameter("quantiles", quantiles).replace('&', '?');
-            EventStream.follow(client().stream(path, ""), count, (_, data) -> {
+            EventStream.follow(client().stream(partial.addTo(path), ""), count, (_, data) -> {
                 warnIfPartial(show(data, AggregateDocument.class, AggregateText::printLine)
                         .coverage());
                 return true;

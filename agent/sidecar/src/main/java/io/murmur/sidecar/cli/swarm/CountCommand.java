@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.swarm;
 
+import io.murmur.sidecar.cli.base.PartialOption;
+import picocli.CommandLine.Mixin;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "count",
         description = {
             "Count the live agents in the swarm.",
-            "In a hierarchical swarm, also shows the share of agents that have the same entries. Exits with 1 if no count is available."
+            "In a hierarchical swarm, also shows the share of agents that have the same entries. Exits with 1 if no count is available, or if it is still partial after 10 s."
         })
 public final class CountCommand extends ApiCommand {
     @Option(
@@ -32,15 +34,18 @@ public final class CountCommand extends ApiCommand {
             description = "With --key, how long to wait for the agents, from 100ms to 1m (default: 3s).")
     private @Nullable String within;
 
+    @Mixin
+    private PartialOption partial = new PartialOption();
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (within != null && key.isEmpty()) {
             throw new Failure(Failure.MISUSE, "--within requires --key");
         }
         String path = "/v1/count" + (key.isEmpty() ? "" : "/" + Client.escaped(key))
                 + (within == null ? "" : "?within=" + Client.escaped(within));
-        warnIfPartial(show(client().get(path, GatherOptions.timeout(within)), CountDocument.class, this::print)
-                .coverage());
+        String response = partial.get(path, target -> client().get(target, GatherOptions.timeout(within)));
+        warnIfPartial(show(response, CountDocument.class, this::print).coverage());
         return 0;
     }
 

@@ -129,7 +129,7 @@ final class AggregateReader {
         return names;
     }
 
-    private static AggregateDocument document(
+    private AggregateDocument document(
             Definition definition,
             Covered<Total> total,
             List<Double> quantiles,
@@ -138,7 +138,7 @@ final class AggregateReader {
         return new AggregateDocument(
                 AggregateDefinitionDocument.of(definition),
                 Figures.of(total.answer().summary(), quantiles, names),
-                total.coverage(),
+                total.coverage().ofTotal(node),
                 proof);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.aggregate;
 
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.hierarchical.query.aggregate.Definitions;
 import io.murmur.hierarchical.query.summary.Shape;
@@ -87,16 +88,16 @@ public final class AggregateRoutes implements Feature {
                 Route.get(AggregateRequests.PATH, this::get)
                         .readsState()
                         .summary("Returns the figures of an aggregate over all live agents.")
-                        .parameters(QUANTILES, FRESH, PROOF, AGENT, GatherParameters.GROUP, GatherParameters.WITHIN)
+                        .parameters(QUANTILES, FRESH, PROOF, AGENT, GatherParameters.GROUP, GatherParameters.WITHIN, GatherParameters.PARTIAL)
                         .responds(AggregateDocument.class)
                         .problems(ProblemKind.NOT_FOUND, ProblemKind.NOT_RUNNING, ProblemKind.PARTIAL),
                 Route.get(AggregateRequests.PATH + "/watch", this::watch)
                         .readsState()
                         .summary("Watches the figures of an aggregate, as server-sent events.")
-                        .parameters(QUANTILES)
+                        .parameters(QUANTILES, GatherParameters.PARTIAL)
                         .responds(new Route.Event(
                                 AggregateWatches.EVENT,
-                                "The current figures: at the start, and after each change.",
+                                "The current figures: at the start, and after each change. Partial ones are skipped without `partial`.",
                                 AggregateDocument.class))
                         .problems(ProblemKind.NOT_FOUND, ProblemKind.WATCHERS),
                 Route.delete(AggregateRequests.PATH, requests.measured(AggregateOperation.DELETE, this::delete))
@@ -149,12 +150,15 @@ public final class AggregateRoutes implements Feature {
 
     private ApiResponse get(ApiRequest request) throws ApiException {
         boolean proof = request.choice(PROOF).equals("true") || request.text(AGENT) != null;
-        return ApiResponse.json(
-                200,
-                requests.measure(
-                        proof ? AggregateOperation.PROVE : AggregateOperation.READ,
-                        () -> read(request, proof),
-                        document -> Objects.requireNonNull(document.coverage()).partial()));
+        AggregateDocument aggregate = requests.measure(
+                proof ? AggregateOperation.PROVE : AggregateOperation.READ,
+                () -> read(request, proof),
+                document -> Objects.requireNonNull(document.coverage()).partial());
+        CoverageDocument coverage = Objects.requireNonNull(aggregate.coverage());
+        if (coverage.partial()) {
+            GatherParameters.refusePart(request, coverage.explanation());
+        }
+        return ApiResponse.json(200, aggregate);
     }
 
     private AggregateDocument read(ApiRequest request, boolean proof) throws ApiException {
@@ -169,7 +173,7 @@ public final class AggregateRoutes implements Feature {
 
     private ApiResponse watch(ApiRequest request) throws ApiException {
         Definition definition = requests.definition(request);
-        return watches().watch(definition, quantiles(request, definition));
+        return watches().watch(definition, quantiles(request, definition), GatherParameters.acceptsPart(request));
     }
 
     private static List<Double> quantiles(ApiRequest request, Definition definition) throws ApiException {

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.aggregate;
 
+import org.jspecify.annotations.Nullable;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.ApiException;
@@ -19,7 +20,7 @@ final class AggregateWatches {
     private final AggregateReader reader;
     private final PolledWatches polls;
 
-    private record Subject(String name, List<Double> quantiles) {}
+    private record Subject(String name, List<Double> quantiles, boolean acceptsPart) {}
 
     AggregateWatches(AggregateRequests requests, AggregateReader reader) {
         Node node = requests.node();
@@ -28,23 +29,27 @@ final class AggregateWatches {
         this.polls = new PolledWatches(EVENT, node.config().api().heartbeat().nanos(), node::running);
     }
 
-    ApiResponse watch(Definition definition, List<Double> quantiles) {
-        return polls.watch(new Subject(definition.name(), quantiles), new Poll(definition, quantiles));
+    ApiResponse watch(Definition definition, List<Double> quantiles, boolean acceptsPart) {
+        Subject subject = new Subject(definition.name(), quantiles, acceptsPart);
+        return polls.watch(subject, new Poll(definition, subject));
     }
 
     private final class Poll implements PolledWatches.Source {
-        private final List<Double> quantiles;
+        private final Subject subject;
         private Definition definition;
 
-        Poll(Definition definition, List<Double> quantiles) {
+        Poll(Definition definition, Subject subject) {
             this.definition = definition;
-            this.quantiles = quantiles;
+            this.subject = subject;
         }
 
         @Override
-        public Snapshot read() throws ApiException {
+        public @Nullable Snapshot read() throws ApiException {
             AggregateDocument document = document();
             CoverageDocument coverage = document.coverage();
+            if (coverage != null && coverage.partial() && !subject.acceptsPart()) {
+                return null;
+            }
             // the age alone is no change
             return new Snapshot(
                     document,
@@ -61,7 +66,7 @@ final class AggregateWatches {
                 return new AggregateDocument(AggregateDefinitionDocument.of(definition), null, null, null);
             }
             definition = current;
-            return reader.poll(current, quantiles);
+            return reader.poll(current, subject.quantiles());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.swarm;
 
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.hierarchical.query.gather.question.HolderQuery;
 import io.murmur.hierarchical.tree.group.Headcount;
 import io.murmur.hierarchical.tree.model.Summary;
@@ -72,6 +73,8 @@ public record Counts(Node node, Entries entries) {
 
     private CountDocument flat(@Nullable Entry entry) {
         View view = node.view();
+        CoverageDocument coverage =
+                CoverageDocument.ofRoster(view.roster().live(), node).ofTotal(node);
         return new CountDocument(
                 view.roster().live(),
                 1,
@@ -79,13 +82,13 @@ public record Counts(Node node, Entries entries) {
                 null,
                 null,
                 null,
-                false,
+                coverage.partial(),
                 0,
                 0,
                 0,
                 entry == null ? null : Version.text(entry.version()),
                 null,
-                null,
+                coverage.partial() ? coverage : null,
                 entry == null ? null : Entries.onDemand(node, entry));
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.swarm;
 
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import static io.murmur.sidecar.api.http.Parameter.WRITERS;
 import static io.murmur.sidecar.api.http.ProblemKind.BUSY;
 import static io.murmur.sidecar.api.http.ProblemKind.FLAT;
@@ -52,19 +53,29 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
 
     private List<Route> countRoutes() {
         return List.of(
-                Route.get("/v1/count", request -> ApiResponse.json(200, counts.count()))
+                Route.get("/v1/count", request -> respond(request, counts.count()))
                         .summary("Counts the agents in the swarm.")
+                        .parameters(GatherParameters.PARTIAL)
                         .responds(CountDocument.class)
-                        .problems(UNCOUNTED, BUSY, NOT_RUNNING),
+                        .problems(PARTIAL, UNCOUNTED, BUSY, NOT_RUNNING),
                 Route.get(
                                 "/v1/count/{key}",
-                                request -> ApiResponse.json(
-                                        200, counts.count(keys.forRead(request), GatherRequest.of(request))))
+                                request -> respond(request, counts.count(keys.forRead(request), GatherRequest.of(request))))
                         .readsState()
                         .summary("Counts the agents in the swarm, and those that have an entry.")
-                        .parameters(WRITERS, GatherParameters.WITHIN)
+                        .parameters(WRITERS, GatherParameters.WITHIN, GatherParameters.PARTIAL)
                         .responds(CountDocument.class)
-                        .problems(KEY_SIZE, NOT_FOUND, UNCOUNTED, BUSY, NOT_RUNNING));
+                        .problems(KEY_SIZE, NOT_FOUND, PARTIAL, UNCOUNTED, BUSY, NOT_RUNNING));
+    }
+
+    private static ApiResponse respond(ApiRequest request, CountDocument count) throws ApiException {
+        CoverageDocument coverage = count.coverage();
+        if (coverage != null && coverage.partial()) {
+            GatherParameters.refusePart(request, coverage.explanation());
+        } else if (count.partial()) {
+            GatherParameters.refusePart(request, "the count of " + count.live() + " may lack agents; `murmur doctor` says why");
+        }
+        return ApiResponse.json(200, count);
     }
 
     private List<Route> observationRoutes() {

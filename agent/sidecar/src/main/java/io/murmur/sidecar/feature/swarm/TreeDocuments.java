@@ -83,7 +83,7 @@ public final class TreeDocuments {
      * @param missing the number of listed groups that have not reported
      * @param version this agent's version of the requested entry
      * @param holders the number of agents that have that version or a later one, with its value; absent in a flat swarm
-     * @param coverage whom {@code holders} covers
+     * @param coverage whom {@code holders} covers, or a partial count of a flat swarm
      * @param onDemand true if the value is above `gossip.contentMax`, so that few agents store it
      */
     public record CountDocument(
