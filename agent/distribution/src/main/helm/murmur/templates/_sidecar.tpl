@@ -12,6 +12,7 @@ api:
   {{- if (.Values.sidecar).ephemeral }}
   bind: 127.0.0.1:7947
   {{- end }}
+  users: ["*"]   # only the pod's own containers reach its loopback
   health: 0.0.0.0:7949
   socket: /run/murmur/api.sock
 {{- if .Values.metrics }}

@@ -98,6 +98,7 @@ public record Config(
                     "",
                     "",
                     "0660",
+                    List.of(),
                     "admin",
                     "",
                     "",
@@ -349,6 +350,7 @@ public record Config(
      * @param health a host:port that serves only the health routes; empty for none
      * @param socket the path of a Unix socket that also serves the API; empty for none
      * @param socketMode the permissions of that socket, in octal
+     * @param users the further local users that may use a loopback {@code bind} without tokens; {@code *} for all
      * @param role the role of every caller at {@code bind}, unless {@code tokens} is set
      * @param tokens the file of tokens that requests to {@code bind} must present; empty to require none
      * @param certificate the file with the TLS certificate for {@code bind}; empty for plain HTTP
@@ -371,6 +373,7 @@ public record Config(
             String health,
             String socket,
             String socketMode,
+            List<String> users,
             String role,
             String tokens,
             String certificate,

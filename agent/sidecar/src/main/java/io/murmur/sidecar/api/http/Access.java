@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api.http;
 
+import java.net.UnknownHostException;
 import io.murmur.config.Config;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.access.AccessRole;
@@ -14,22 +15,25 @@ import org.jspecify.annotations.Nullable;
  * The authentication, TLS and auditing of one listener.
  *
  * @param everyone the caller of every request if there is no authenticator
+ * @param users null if any local user may connect
  * @param authenticator null if no token is required
  * @param certificate null for plain HTTP
  * @param auditLog null if auditing is off
  */
 record Access(
         Caller everyone,
+        @Nullable LocalUsers users,
         @Nullable TokenAuthenticator authenticator,
         @Nullable ServerCertificate certificate,
         @Nullable AuditLog auditLog)
         implements AutoCloseable {
-    static final Access OPEN = new Access(Caller.TRUSTED, null, null, null);
+    static final Access OPEN = new Access(Caller.TRUSTED, null, null, null, null);
 
     /** @throws IllegalArgumentException if a configured file is invalid */
-    static Access of(Config.Api api, Troubles troubles) {
+    static Access of(Config.Api api, Troubles troubles) throws UnknownHostException {
         return new Access(
                 new Caller("", AccessRole.parse(api.role())),
+                LocalUsers.of(api),
                 api.tokens().isEmpty() ? null : new TokenAuthenticator(api.tokens(), troubles),
                 api.certificate().isEmpty()
                         ? null
@@ -41,7 +45,7 @@ record Access(
 
     /** Returns the settings for the Unix socket, where file permissions control access. */
     Access forUnixSocket() {
-        return new Access(Caller.TRUSTED, null, null, auditLog);
+        return new Access(Caller.TRUSTED, null, null, null, auditLog);
     }
 
     /** Authenticates a request. The caller is anonymous if a token is required and none is valid. */

@@ -122,10 +122,12 @@ final class Listener implements AutoCloseable {
     private static void connect(
             ChannelPipeline connection, ServerContext server, Duration idleTimeout, boolean surplus) {
         Access access = server.access();
+        LocalUsers users = access.users();
+        Problem refusal = users == null ? null : users.refusal(connection.channel());
         RequestAssembler assembler = new RequestAssembler(
                 server.bodyBytesMax(),
                 server.bodies(),
-                head -> access.caller(head.headers()).role() == AccessRole.ANONYMOUS);
+                head -> refusal != null || access.caller(head.headers()).role() == AccessRole.ANONYMOUS);
         UnreadOutput unread = new UnreadOutput(server.output(), connection.channel());
         connection.addLast(unread);
         if (access.certificate() != null) {
@@ -135,7 +137,7 @@ final class Listener implements AutoCloseable {
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, LINE_BYTES_MAX, LINE_BYTES_MAX))
                 .addLast(assembler)
                 .addLast(new IdleStateHandler(true, 0, 0, idleTimeout.toMillis(), TimeUnit.MILLISECONDS))
-                .addLast(new HttpConnection(server, assembler, unread, surplus));
+                .addLast(new HttpConnection(server, assembler, unread, surplus, refusal));
     }
 
     /** Returns the address of the TCP socket. */

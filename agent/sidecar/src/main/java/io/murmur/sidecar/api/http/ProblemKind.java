@@ -16,7 +16,7 @@ public enum ProblemKind {
     ROLE(
             403,
             "Insufficient role",
-            "The caller's role is lower than [the request requires](../operate/access.md#tokens), or its token is limited to other services."),
+            "The caller's role is lower than [the request requires](../operate/access.md#tokens), its token is limited to other services, or its user is [not admitted](../operate/access.md#local-users)."),
     HOST(403, "Host name not allowed", "`Host` is not an IP address, `localhost` or one of `api.hosts`."),
     KEY_OWNER(403, "The key belongs to another agent", "The key has writers, and this agent is not one of them."),
     RESERVED(

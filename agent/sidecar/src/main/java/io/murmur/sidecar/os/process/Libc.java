@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 @SuppressWarnings("restricted")
 public final class Libc {
-    static final boolean MAC = System.getProperty("os.name", "").startsWith("Mac");
+    public static final boolean MAC = System.getProperty("os.name", "").startsWith("Mac");
 
     static final int ENOENT = 2;
     static final int ESRCH = 3;
@@ -70,8 +70,10 @@ public final class Libc {
     }
 
     static String describe(int errno) {
-        return MemorySegment.ofAddress(call("strerror", errno).value())
-                .reinterpret(Integer.MAX_VALUE)
-                .getString(0);
+        return string(call("strerror", errno).value());
+    }
+
+    static String string(long address) {
+        return MemorySegment.ofAddress(address).reinterpret(Integer.MAX_VALUE).getString(0);
     }
 }
