@@ -45,6 +45,7 @@ spec:
             - name: MURMUR_API_TOKENS   # required, because the host port is open to the node's network
               value: /etc/murmur/murmur.tokens
             - {name: MURMUR_API_HEALTH, value: "0.0.0.0:7948"}   # serves only health checks
+            - {name: MURMUR_STORE_TEMPORARY, value: "true"}   # an emptyDir; remove this with a host directory
             - {name: MURMUR_SECURITY_KEY_FILE, value: /etc/murmur/swarm.key}
             - {name: MURMUR_SECURITY_ENVELOPE_MIN, value: "2"}   # "3" for pair keys
           ports:

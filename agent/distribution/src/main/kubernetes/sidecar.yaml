@@ -31,6 +31,7 @@ spec:
             - {name: MURMUR_AGENT_JOIN, value: "shop-murmur:7946"}
             - {name: MURMUR_API_USERS, value: "*"}   # only the pod's own containers reach its loopback
             - {name: MURMUR_API_HEALTH, value: "0.0.0.0:7948"}
+            - {name: MURMUR_STORE_TEMPORARY, value: "true"}   # an emptyDir
             - {name: MURMUR_SECURITY_KEY_FILE, value: /etc/murmur/swarm.key}
             - {name: MURMUR_SECURITY_ENVELOPE_MIN, value: "2"}   # "3" for pair keys
           ports:

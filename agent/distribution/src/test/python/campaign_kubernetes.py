@@ -426,7 +426,7 @@ class RolloutsTest(ClusterTest):
 
     def test_one_issuer_loses_its_volume_and_the_other_is_revoked(self) -> None:
         self.add_volumes("ledger", 1)
-        values = "--set ledger.enabled=true,ledger.agents=1,ledger.replicas=1"
+        values = "--set ledger.enabled=true,ledger.agents=1,ledger.replicas=1,https=false"
         first, second, ledger, shop, _ = self.install_sidecars(1, values, others=1)
         self.assert_shares(shop, second, "entries/greeting")
         self.assert_shares(ledger, ledger, "ledger/order")

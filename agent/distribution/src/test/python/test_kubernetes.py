@@ -24,6 +24,7 @@ PROGRAM, VERSION = ("murmur", r"murmur \d") if NATIVE else ("java", "Runtime")
 EVERY_VALUE = """
 image: {pullSecrets: [{name: registry}]}
 metrics: true
+https: false
 env: [{name: MURMUR_AGENT_ZONE, valueFrom: {secretKeyRef: {name: site, key: zone}}}]
 observe: {dashboards: true, collector: true, labels: {team: platform}}
 config:
@@ -203,7 +204,7 @@ class KubernetesTest(ClusterTest):
         self.helm("install", "murmur", self.earlier_chart("1bb1b2e"), "--set=ledger.enabled=true")
         before = security()
         for values in "--reuse-values", "--reset-values":
-            self.helm("upgrade", "murmur", CHART, values, "--set=ledger.enabled=true")
+            self.helm("upgrade", "murmur", CHART, values, "--set=ledger.enabled=true,https=false")
             self.assertEqual(before, security())
         refusal = self.helm("upgrade", "murmur", CHART, "--set=issuer.enabled=true", code=1)
         self.assertIn("issuer.enabled must stay false", refusal)
@@ -264,7 +265,32 @@ class ChartTest(WorkspaceTest):
     def test_only_issuers_mount_an_issuers_token(self) -> None:
         pod = self.ledger_object("StatefulSet", "--set=issuer.enabled=true,secretFiles={extra.pem}")["spec"]["template"]
         (secret,) = (volume["secret"] for volume in pod["spec"]["volumes"] if "secret" in volume)
-        self.assertEqual({"join.token", "murmur.tokens", "extra.pem"}, {item["key"] for item in secret["items"]})
+        self.assertEqual(
+            {"join.token", "murmur.tokens", "api.pem", "api.key", "extra.pem"},
+            {item["key"] for item in secret["items"]},
+        )
+
+    def rendered(self, kind: str, values: str) -> dict[str, Json]:
+        items = yaml.safe_load_all(self.helm("template", "murmur", CHART, "--set", values))
+        return {item["metadata"]["name"]: item for item in items if item["kind"] == kind}
+
+    def test_some_agents_have_volumes_and_all_others_know_that_theirs_is_temporary(self) -> None:
+        for values, name in (
+            ("metrics=false", "store"),
+            ("ledger.enabled=true", "ledger"),
+            ("issuer.enabled=true", "issuer"),
+        ):
+            self.assertEqual([f"murmur-{name}"], list(self.rendered("StatefulSet", values)))
+        components = self.components("metrics=false").items()
+        temporary = {name for name, (_, config) in components if config.get("store", {}).get("temporary")}
+        self.assertEqual({"agent", "sidecar"}, temporary)
+
+    def test_no_token_crosses_the_network_in_the_clear(self) -> None:
+        for values in "metrics=false", "ledger.enabled=true,issuer.enabled=true":
+            for name, item in self.rendered("ConfigMap", values).items():
+                if "murmur.yaml" in item["data"]:
+                    api = yaml.safe_load(item["data"]["murmur.yaml"])["api"]
+                    self.assertTrue(api["bind"].startswith("127.") or "certificate" in api, name)
 
     def sidecar_patches(self, values: Json) -> Json:
         options = "--set=issuer.enabled=true", "--show-only=templates/sidecar.yaml"
@@ -310,7 +336,7 @@ class ChartTest(WorkspaceTest):
             for name in own:
                 kept = [each for each in after["spec"].pop(name) if not re.match("murmur|registry", each["name"])]
                 self.assertEqual(before["spec"].pop(name, []), kept)
-            self.assertEqual(before["spec"], after["spec"])
+            self.assertEqual(before["spec"] | {"terminationGracePeriodSeconds": 105}, after["spec"])
             for name, pairs in before["metadata"].items():
                 self.assertLessEqual(pairs.items(), after["metadata"][name].items())
 
@@ -340,9 +366,14 @@ class ChartTest(WorkspaceTest):
             "config.api.drain=1500ms": 17,
             "config.api.drain=1h,ledger.config.api.drain=5m": 315,
             "config.api.drain=1h,env[0].name=MURMUR_API_DRAIN,env[0].value=90s": 105,
+            "env[0].name=MURMUR_API_DRAIN,env[0].valueFrom.configMapKeyRef.key=drain": 75,
         }.items():
             spec = self.ledger_object("StatefulSet", "--set", values)["spec"]["template"]["spec"]
             self.assertEqual(seconds, spec["terminationGracePeriodSeconds"], values)
+        patch = self.sidecar_patches({"sidecar": {"applicationStopSeconds": 0, "config": {"api": {"drain": "5s"}}}})
+        self.assertEqual(
+            20, yaml.safe_load(patch["patch"])["spec"]["template"]["spec"]["terminationGracePeriodSeconds"]
+        )
         self.assertIn("api.drain", self.helm("template", CHART, "--set=config.api.drain=90", code=1))
 
     def test_ledger_agents_store_no_more_than_fits_in_the_heap_of_a_nodes_agent(self) -> None:

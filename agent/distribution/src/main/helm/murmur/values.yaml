@@ -9,8 +9,12 @@ image:
 # An existing Secret with murmur.tokens, and with the files of `murmur init --secret` or, without issuers, swarm.key. It is mounted
 # at /etc/murmur/secret. The chart generates no key: one that changed at an upgrade would split the swarm.
 secret: murmur
-# The Secret's other files to which `config` refers, such as [api.pem, api.key]. Without issuers, pods mount all its files.
+# The Secret's other files to which `config` refers, such as [collector.pem]. Without issuers, pods mount all its files.
 secretFiles: []
+
+# Whether `agent` and `ledger` serve their API by HTTPS, with api.pem and api.key of the Secret. Without it, tokens cross the
+# cluster's network in the clear, so turn it off only if that network encrypts them.
+https: true
 
 # Settings of all agents, as in murmur.yaml. Write the key "on" of a handler in quotes, or Helm reads it as true.
 # The grace period of the chart's pods is 15 s longer than api.drain.
@@ -52,9 +56,25 @@ issuer:
 sidecar:
   # Sidecars join as ephemeral members, for which nobody waits once their pods are gone. The Secret needs ephemeral.token.
   ephemeral: false
+  # The time that your application needs to stop. The patch sets the pod's grace period to this, plus api.drain and 15 s.
+  applicationStopSeconds: 30
   config: {}   # it takes `config` too, except for the section `api`
 
-# One agent on every node. Pods reach their node's agent at http://RELEASE-murmur:7947.
+# Agents with persistent volumes, which keep the entries when all of `agent` stop. Issuers or a ledger replace them.
+# They have the resources and javaOptions of `agent`.
+store:
+  agents: 2   # 0 for none, if the swarm's data may end with its pods
+  storage:    # Kubernetes rejects later changes to these
+    size: 1Gi
+    className: ""
+  config: {}
+  podAnnotations: {}
+  priorityClassName: ""
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}   # empty to prefer different nodes and zones
+
+# One agent on every node. Pods reach their node's agent at https://RELEASE-murmur:7947.
 agent:
   enabled: true
   # A host port for the API; 0 for none. It needs a namespace at the pod security level "privileged".
@@ -70,7 +90,7 @@ agent:
   tolerations: []
   affinity: {}
 
-# Agents with persistent volumes that store the ledger. Pods reach it at http://RELEASE-murmur-ledger:7947.
+# Agents with persistent volumes that store the ledger. Pods reach it at https://RELEASE-murmur-ledger:7947.
 ledger:
   enabled: false
   agents: 3     # may be raised at any time; lower it by one at a time

@@ -25,24 +25,26 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- define "murmur.isNative" -}}
 {{- $image := .root.Values.image }}
 {{- $tagged := regexMatch "-native(@|$)" (toString $image.tag) }}
-{{- if or (has .component ($image.native | default list)) (and $tagged (ne .component "sweep")) }}true{{ end }}
+{{- $component := ternary "agent" .component (eq .component "store") }}
+{{- if or (has $component ($image.native | default list)) (and $tagged (ne .component "sweep")) }}true{{ end }}
 {{- end }}
 
 {{/* A component's image. Takes `root` and `component`. */}}
 {{- define "murmur.image" -}}
 {{- $image := .root.Values.image }}
+{{- $component := ternary "agent" .component (eq .component "store") }}
 {{- $tag := $image.tag | default .root.Chart.AppVersion | toString | trimSuffix "-slim" | trimSuffix "-native" }}
 {{- $name := print $image.repository ":" $tag }}
 {{- $native := include "murmur.isNative" . }}
 {{- if contains "@" $name }}
 {{- if ne (empty $native) (not (contains "-native@" $tag)) }}
-{{- fail (printf "the %s needs the %s image, but the digest in image.tag pins another" .component (ternary "full" "native" (empty $native))) }}
+{{- fail (printf "the %s needs the %s image, but the digest in image.tag pins another" $component (ternary "full" "native" (empty $native))) }}
 {{- end }}
 {{- $name }}
 {{- else if $native }}
 {{- $name }}-native
 {{- else }}
-{{- $name }}{{ if has .component ($image.slim | default list) }}-slim{{ end }}
+{{- $name }}{{ if has $component ($image.slim | default list) }}-slim{{ end }}
 {{- end }}
 {{- end }}
 
@@ -87,7 +89,7 @@ limits:
 {{- end }}
 {{- end }}
 
-{{/* The chart's own settings for a component. Takes `root` and `component`, which is "agent", "ledger" or "issuer". */}}
+{{/* The chart's own settings for a component. Takes `root` and `component`, which is "agent", "store", "ledger" or "issuer". */}}
 {{- define "murmur.defaults" -}}
 {{- $name := include "murmur.name" .root }}
 {{- $values := .root.Values }}
@@ -101,15 +103,23 @@ security:
   keyFile: /etc/murmur/secret/swarm.key
 {{- end }}
 api:
-{{- if eq .component "issuer" }}
+{{- if has .component (list "issuer" "store") }}
   bind: 127.0.0.1:7947   # for `kubectl port-forward`
 {{- else }}
   bind: 0.0.0.0:7947
   exposed: true
+  {{- if $values.https }}
+  certificate: /etc/murmur/secret/api.pem
+  privateKey: /etc/murmur/secret/api.key
+  {{- end }}
 {{- end }}
   tokens: /etc/murmur/secret/murmur.tokens
   health: 0.0.0.0:7949
   socket: /run/murmur/api.sock
+{{- if eq .component "agent" }}
+store:
+  temporary: true   # an emptyDir
+{{- end }}
 {{- if $values.metrics }}
 telemetry:
   prometheus: 0.0.0.0:9464

@@ -44,12 +44,12 @@ securityContext:
 {{- end }}
 {{- end }}
 
-{{/* The seconds that a stopping agent may need: its api.drain, and 15 more. Takes `root` and `component`. */}}
+{{/* The seconds that a stopping agent may need: its api.drain, and 15 more. Takes `root`, and its `config`. */}}
 {{- define "murmur.gracePeriod" -}}
-{{- $drain := ((include "murmur.config" . | fromYaml).api).drain | default "1m" }}
+{{- $drain := (.config.api).drain | default "1m" }}
 {{- range .root.Values.env }}
 {{- if eq .name "MURMUR_API_DRAIN" }}
-{{- $drain = required "MURMUR_API_DRAIN needs a `value`, from which the chart derives the pods' grace period" .value }}
+{{- $drain = .value | default $drain }}
 {{- end }}
 {{- end }}
 {{- $drain = toString $drain | nospace }}
@@ -60,7 +60,7 @@ securityContext:
 {{- mulf (regexFind "[0-9]+" $drain) (get $units (regexFind "[a-z]+" $drain)) | ceil | add 15 }}
 {{- end }}
 
-{{/* The pod template of a component. Takes `root` and `component`, which is "agent", "ledger" or "issuer". */}}
+{{/* The pod template of a component. Takes `root` and `component`, which is "agent", "store", "ledger" or "issuer". */}}
 {{- define "murmur.pod" -}}
 {{- $values := .root.Values }}
 {{- $own := get $values .component }}
@@ -68,8 +68,10 @@ securityContext:
 {{- $enrols := include "murmur.hasIssuers" .root }}
 {{- $ledger := eq .component "ledger" }}
 {{- $issuer := eq .component "issuer" }}
-{{- $stateful := or $ledger $issuer }}
-{{- if $issuer }}
+{{- $private := or $issuer (eq .component "store") }}
+{{- $stateful := or $ledger $private }}
+{{- $config := include "murmur.config" . | fromYaml }}
+{{- if $private }}
 {{- $own = merge (pick $values.agent "resources" "javaOptions") $own }}
 {{- end -}}
 metadata:
@@ -84,7 +86,7 @@ metadata:
     {{- end }}
 spec:
   {{- include "murmur.podSettings" (dict "image" $values.image "own" $own) | nindent 2 }}
-  terminationGracePeriodSeconds: {{ include "murmur.gracePeriod" . }}
+  terminationGracePeriodSeconds: {{ include "murmur.gracePeriod" (dict "root" .root "config" $config) }}
   {{- if and $stateful (not $own.affinity) }}
   affinity:
     podAntiAffinity:
@@ -124,7 +126,7 @@ spec:
         {{- include "murmur.variables" (dict "root" .root "component" .component "name" $field "javaOptions" $javaOptions) | nindent 8 }}
       ports:
         - {name: gossip, containerPort: 7946, protocol: UDP}
-        {{- if not $issuer }}
+        {{- if not $private }}
         - name: api
           containerPort: 7947
           {{- with $own.hostPort }}
@@ -169,7 +171,8 @@ spec:
         {{- if $enrols }}
         # An issuer's token has its private key, so a pod gets only the files that it needs.
         items:
-          {{- range concat (list "murmur.tokens") (ternary list (list "join.token") $issuer) $values.secretFiles | uniq }}
+          {{- $certificate := eq (toString $config.api.certificate) "/etc/murmur/secret/api.pem" | ternary (list "api.pem" "api.key") list }}
+          {{- range concat (list "murmur.tokens") $certificate (ternary list (list "join.token") $issuer) $values.secretFiles | uniq }}
           - {key: {{ quote . }}, path: {{ quote . }}}
           {{- end }}
         {{- end }}

@@ -15,6 +15,10 @@ api:
   users: ["*"]   # only the pod's own containers reach its loopback
   health: 0.0.0.0:7949
   socket: /run/murmur/api.sock
+{{- if not (.Values.sidecar).ephemeral }}
+store:
+  temporary: true   # an emptyDir
+{{- end }}
 {{- if .Values.metrics }}
 telemetry:
   prometheus: 0.0.0.0:9464
@@ -40,6 +44,8 @@ metadata:
   annotations:
     murmur/config: {{ toYaml $config | quote }}
 spec:
+  # The sidecar gets SIGTERM only after the application has exited.
+  terminationGracePeriodSeconds: {{ include "murmur.gracePeriod" (dict "root" . "config" $config) | add (dig "applicationStopSeconds" 30 $own) }}
   {{- with .Values.image.pullSecrets }}
   imagePullSecrets: {{ toJson . }}
   {{- end }}
