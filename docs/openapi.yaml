@@ -2235,6 +2235,17 @@ paths:
     get:
       operationId: getCount
       summary: Counts the agents in the swarm.
+      parameters:
+        - name: partial
+          in: query
+          required: false
+          description: Whether to accept figures that cover only a part of the swarm.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       security:
         - token:
             - read
@@ -2251,7 +2262,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding. `uncounted`: The count is unavailable."
+          description: "`not-running`: The agent is not responding. `uncounted`: The count is unavailable. `partial`: Part of the swarm did not respond."
         default:
           $ref: "#/components/responses/Problem"
   /v1/count/{key}:
@@ -2278,6 +2289,16 @@ paths:
           schema:
             type: string
             default: 3s
+        - name: partial
+          in: query
+          required: false
+          description: Whether to accept figures that cover only a part of the swarm.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       security:
         - token:
             - read
@@ -2300,7 +2321,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `not-running`: The agent is not responding. `uncounted`: The count is unavailable. `partial`: Part of the swarm did not respond."
         default:
           $ref: "#/components/responses/Problem"
   /v1/network:
@@ -5886,6 +5907,16 @@ paths:
           schema:
             type: string
             default: 3s
+        - name: partial
+          in: query
+          required: false
+          description: Whether to accept figures that cover only a part of the swarm.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       security:
         - token:
             - read
@@ -5970,6 +6001,16 @@ paths:
           schema:
             type: string
             default: "0.5,0.9,0.95,0.99"
+        - name: partial
+          in: query
+          required: false
+          description: Whether to accept figures that cover only a part of the swarm.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       security:
         - token:
             - read
@@ -5983,7 +6024,7 @@ paths:
                 type: string
               x-events:
                 - event: aggregate
-                  description: "The current figures: at the start, and after each change."
+                  description: "The current figures: at the start, and after each change. Partial ones are skipped without `partial`."
                   data:
                     $ref: "#/components/schemas/Aggregate"
         "404":
@@ -8049,7 +8090,7 @@ components:
           description: "the number of agents that have that version or a later one, with its value; absent in a flat swarm"
         coverage:
           $ref: "#/components/schemas/Coverage"
-          description: whom `holders` covers
+          description: "whom `holders` covers, or a partial count of a flat swarm"
         onDemand:
           type: boolean
           description: "true if the value is above `gossip.contentMax`, so that few agents store it"

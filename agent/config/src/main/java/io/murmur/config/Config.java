@@ -49,7 +49,7 @@ public record Config(
                     security.delegation.isEmpty(),
                     "an ephemeral agent cannot be an issuer: remove security.delegation");
             // Not an error, because the image and the packages set a directory.
-            store = new Store("", store.interval, store.sync, store.whenFailed, store.eraseAfter);
+            store = new Store("", false, store.interval, store.sync, store.whenFailed, store.eraseAfter);
         }
         GossipSettings rounds = gossip.settings();
         long memberNanos = Settings.retentionNanosMin(rounds, membership.settings());
@@ -108,7 +108,13 @@ public record Config(
                     10),
             ServiceConfig.DEFAULT,
             DnsConfig.DEFAULT,
-            new Store("", ConfigDuration.parse("200ms"), Sync.ALWAYS, WhenFailed.ACCEPT, ConfigDuration.parse("24h")),
+            new Store(
+                    "",
+                    false,
+                    ConfigDuration.parse("200ms"),
+                    Sync.ALWAYS,
+                    WhenFailed.ACCEPT,
+                    ConfigDuration.parse("24h")),
             LedgerConfig.DEFAULT,
             new Log(LogFormat.PLAIN, LogLevel.INFO),
             EventConfig.DEFAULT,
@@ -417,17 +423,28 @@ public record Config(
      * Persistence and write durability.
      *
      * @param dataDir the data directory; if empty, the agent loses all state when it stops
+     * @param temporary whether that directory is deleted after the agent has stopped
      * @param interval the interval between saves
      * @param sync when a write is acknowledged
      * @param whenFailed how writes are handled while the disk is failing
      * @param eraseAfter the maximum time for which a deleted value remains in the data directory
      */
     public record Store(
-            String dataDir, ConfigDuration interval, Sync sync, WhenFailed whenFailed, ConfigDuration eraseAfter)
+            String dataDir,
+            boolean temporary,
+            ConfigDuration interval,
+            Sync sync,
+            WhenFailed whenFailed,
+            ConfigDuration eraseAfter)
             implements Section {
         public Store {
             Check.that(interval.nanos() >= 10_000_000, "interval must be at least 10ms");
             Check.that(eraseAfter.nanos() >= 120_000_000_000L, "eraseAfter must be at least 2m");
+        }
+
+        /** Returns whether an agent that stops can return with its state. */
+        public boolean keepsState() {
+            return !dataDir.isEmpty() && !temporary;
         }
     }
 

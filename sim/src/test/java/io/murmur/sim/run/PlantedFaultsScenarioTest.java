@@ -142,7 +142,8 @@ class PlantedFaultsScenarioTest {
 
         /** Peers that start together are exempt, so only the first of a cluster's agents in each group restarts. */
         private boolean restarts(int agent) {
-            return (has(agent, Plant.READY_TOO_SOON) || has(agent, Plant.ANSWERS_TOO_SOON)) && planted.nextSetBit(agent / GROUP * GROUP) == agent;
+            return (has(agent, Plant.READY_TOO_SOON) || has(agent, Plant.ANSWERS_TOO_SOON))
+                    && planted.nextSetBit(agent / GROUP * GROUP) == agent;
         }
 
         @Override

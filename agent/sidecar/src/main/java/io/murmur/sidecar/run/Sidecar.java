@@ -313,7 +313,7 @@ public final class Sidecar implements AutoCloseable {
      * @return false if the last save has failed, or writes are lost that a peer should have taken
      */
     public boolean leave(Runnable onWaiting) {
-        return leave(onWaiting, !node.config().store().dataDir().isEmpty());
+        return leave(onWaiting, node.config().store().keepsState());
     }
 
     /** Likewise. If the agent {@code returns}, the writes on its disk do not count as lost. */

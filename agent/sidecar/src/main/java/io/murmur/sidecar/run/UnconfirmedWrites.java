@@ -46,8 +46,8 @@ final class UnconfirmedWrites {
                 .distinct()
                 .sorted()
                 .toList();
-        String dataDir = config.store().dataDir();
-        if (names.isEmpty() || (!handover.failed() && !dataDir.isEmpty())) {
+        boolean keepsState = config.store().keepsState();
+        if (names.isEmpty() || (!handover.failed() && keepsState)) {
             return false;
         }
         String keys = names.size()
@@ -55,17 +55,17 @@ final class UnconfirmedWrites {
                 + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
                 + (names.size() > NAMES_MAX ? ", ...)" : ")");
         if (!handover.failed()) {
-            LOG.log(Logger.Level.INFO, "no peer remains to take " + keys + ", and this agent has no data directory");
+            LOG.log(Logger.Level.INFO, "no peer remains to take " + keys + ", and this agent keeps no data");
             return false;
         }
         String unconfirmed =
                 "no peer has confirmed " + keys + ", which may exist only at this agent: " + why(handover.obstacle());
-        if (dataDir.isEmpty()) {
-            LOG.log(
-                    Logger.Level.ERROR,
-                    unconfirmed + ". This agent has no data directory, so write again what is missing");
+        if (!keepsState) {
+            LOG.log(Logger.Level.ERROR, unconfirmed + ". This agent keeps no data, so write again what is missing");
         } else {
-            LOG.log(Logger.Level.WARNING, unconfirmed + ". Keep " + dataDir + ", and start the agent again");
+            LOG.log(
+                    Logger.Level.WARNING,
+                    unconfirmed + ". Keep " + config.store().dataDir() + ", and start the agent again");
         }
         return true;
     }

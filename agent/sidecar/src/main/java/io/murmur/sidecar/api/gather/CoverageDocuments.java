@@ -1,8 +1,8 @@
 package io.murmur.sidecar.api.gather;
 
-import io.murmur.protocol.roster.Roster;
 import io.murmur.hierarchical.query.gather.Coverage;
 import io.murmur.hierarchical.query.gather.Gathered;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
 import java.time.Duration;

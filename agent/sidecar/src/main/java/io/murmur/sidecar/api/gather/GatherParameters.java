@@ -1,11 +1,11 @@
 package io.murmur.sidecar.api.gather;
 
-import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.hierarchical.query.gather.Gather;
 import io.murmur.hierarchical.query.gather.question.PagedQuery;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.ProblemKind;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.OptionalLong;

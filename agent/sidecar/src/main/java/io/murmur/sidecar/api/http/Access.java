@@ -1,6 +1,5 @@
 package io.murmur.sidecar.api.http;
 
-import java.net.UnknownHostException;
 import io.murmur.config.Config;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.access.AccessRole;
@@ -8,6 +7,7 @@ import io.murmur.sidecar.trust.access.AuditLog;
 import io.murmur.sidecar.trust.access.Caller;
 import io.murmur.sidecar.trust.access.ServerCertificate;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.net.UnknownHostException;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 

@@ -47,6 +47,7 @@ record LocalUsers(List<String> others) {
                 ? null
                 : Problem.of(
                         ProblemKind.ROLE,
-                        "the user " + account.name() + " may not use this agent; add it to the agent's group or to api.users");
+                        "the user " + account.name()
+                                + " may not use this agent; add it to the agent's group or to api.users");
     }
 }

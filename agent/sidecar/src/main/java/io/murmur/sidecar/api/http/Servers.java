@@ -24,7 +24,8 @@ public final class Servers implements AutoCloseable {
     private @Nullable SocketServer socket;
     private @Nullable ApiServer health;
 
-    private Servers(Config.Api config, Troubles troubles, @Nullable RequestSignals signals) throws UnknownHostException {
+    private Servers(Config.Api config, Troubles troubles, @Nullable RequestSignals signals)
+            throws UnknownHostException {
         this.output = OutputBudget.forJvm(troubles);
         this.config = config;
         this.access = Access.of(config, troubles);

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.aggregate;
 
-import io.murmur.sidecar.cli.base.PartialOption;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
@@ -9,6 +8,7 @@ import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.MissingOption;
+import io.murmur.sidecar.cli.base.PartialOption;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDefinitionDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
@@ -135,7 +135,8 @@ public final class AggregateCommand extends ApiCommand {
 
     @Command(
             name = "get",
-            description = "Show the figures of an aggregate over all live agents. Exits with 1 if they are still partial after 10 s.",
+            description =
+                    "Show the figures of an aggregate over all live agents. Exits with 1 if they are still partial after 10 s.",
             footerHeading = "%nExamples:%n",
             footer = {
                 "  murmur aggregate get disk --quantiles 0.5,0.999",
@@ -166,8 +167,8 @@ public final class AggregateCommand extends ApiCommand {
         @Mixin
         private GatherOptions gather = new GatherOptions();
 
-    @Mixin
-    private PartialOption partial = new PartialOption();
+        @Mixin
+        private PartialOption partial = new PartialOption();
 
         @Override
         public Integer call() throws InterruptedException {
@@ -223,7 +224,8 @@ public final class AggregateCommand extends ApiCommand {
 
     @Command(
             name = "watch",
-            description = "Print the figures of an aggregate, and again after each change, until interrupted. Skips partial ones.")
+            description =
+                    "Print the figures of an aggregate, and again after each change, until interrupted. Skips partial ones.")
     static final class Watch extends ApiCommand {
         @Parameters(paramLabel = "NAME", description = NAME)
         private String name = "";
@@ -234,8 +236,8 @@ public final class AggregateCommand extends ApiCommand {
         @Option(names = "--count", paramLabel = "N", description = "Exit after N lines.")
         private long count = Long.MAX_VALUE;
 
-    @Mixin
-    private PartialOption partial = new PartialOption();
+        @Mixin
+        private PartialOption partial = new PartialOption();
 
         @Override
         public Integer call() throws IOException {

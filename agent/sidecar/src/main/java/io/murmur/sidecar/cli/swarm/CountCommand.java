@@ -1,17 +1,17 @@
 package io.murmur.sidecar.cli.swarm;
 
-import io.murmur.sidecar.cli.base.PartialOption;
-import picocli.CommandLine.Mixin;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
+import io.murmur.sidecar.cli.base.PartialOption;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.CountDocument;
 import java.io.PrintWriter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(

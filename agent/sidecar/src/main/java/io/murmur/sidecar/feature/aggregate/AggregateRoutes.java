@@ -1,12 +1,12 @@
 package io.murmur.sidecar.feature.aggregate;
 
-import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.hierarchical.query.aggregate.Definitions;
 import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.protocol.state.Scope;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.http.ApiException;
@@ -88,7 +88,14 @@ public final class AggregateRoutes implements Feature {
                 Route.get(AggregateRequests.PATH, this::get)
                         .readsState()
                         .summary("Returns the figures of an aggregate over all live agents.")
-                        .parameters(QUANTILES, FRESH, PROOF, AGENT, GatherParameters.GROUP, GatherParameters.WITHIN, GatherParameters.PARTIAL)
+                        .parameters(
+                                QUANTILES,
+                                FRESH,
+                                PROOF,
+                                AGENT,
+                                GatherParameters.GROUP,
+                                GatherParameters.WITHIN,
+                                GatherParameters.PARTIAL)
                         .responds(AggregateDocument.class)
                         .problems(ProblemKind.NOT_FOUND, ProblemKind.NOT_RUNNING, ProblemKind.PARTIAL),
                 Route.get(AggregateRequests.PATH + "/watch", this::watch)

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.aggregate;
 
-import org.jspecify.annotations.Nullable;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.ApiException;
@@ -11,6 +10,7 @@ import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDefinitio
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
 import io.murmur.sidecar.host.node.Node;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Polls the aggregates that clients watch, because no event announces a change in another group. */
 final class AggregateWatches {

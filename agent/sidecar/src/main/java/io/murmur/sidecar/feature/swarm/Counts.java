@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.swarm;
 
-import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.hierarchical.query.gather.question.HolderQuery;
 import io.murmur.hierarchical.tree.group.Headcount;
 import io.murmur.hierarchical.tree.model.Summary;
@@ -9,6 +8,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.api.AgentCalls;
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.Covered;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.http.ApiException;

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.swarm;
 
-import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import static io.murmur.sidecar.api.http.Parameter.WRITERS;
 import static io.murmur.sidecar.api.http.ProblemKind.BUSY;
 import static io.murmur.sidecar.api.http.ProblemKind.FLAT;
@@ -13,6 +12,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
 
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.http.ApiException;
@@ -60,7 +60,8 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
                         .problems(PARTIAL, UNCOUNTED, BUSY, NOT_RUNNING),
                 Route.get(
                                 "/v1/count/{key}",
-                                request -> respond(request, counts.count(keys.forRead(request), GatherRequest.of(request))))
+                                request -> respond(
+                                        request, counts.count(keys.forRead(request), GatherRequest.of(request))))
                         .readsState()
                         .summary("Counts the agents in the swarm, and those that have an entry.")
                         .parameters(WRITERS, GatherParameters.WITHIN, GatherParameters.PARTIAL)
@@ -73,7 +74,8 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
         if (coverage != null && coverage.partial()) {
             GatherParameters.refusePart(request, coverage.explanation());
         } else if (count.partial()) {
-            GatherParameters.refusePart(request, "the count of " + count.live() + " may lack agents; `murmur doctor` says why");
+            GatherParameters.refusePart(
+                    request, "the count of " + count.live() + " may lack agents; `murmur doctor` says why");
         }
         return ApiResponse.json(200, count);
     }

@@ -467,7 +467,7 @@ public final class Node implements AutoCloseable {
      */
     public CompletableFuture<HandedOver> leave(long drainNanos) {
         CompletableFuture<Boolean> leaving = execute((agent, now) -> {
-            if (config.store().dataDir().isEmpty()) {
+            if (!config.store().keepsState()) {
                 agent.leave(now, drainNanos);
             } else {
                 agent.leaveWithState(now, drainNanos);

@@ -44,7 +44,10 @@ public record Account(String name, List<Integer> groups) {
             var _ = Libc.call("getgrouplist", name, primaryGroup, groups.address(), count.address());
             return new Account(
                     Libc.string(name),
-                    Arrays.stream(groups.toArray(JAVA_INT)).limit(count.get(JAVA_INT, 0)).boxed().toList());
+                    Arrays.stream(groups.toArray(JAVA_INT))
+                            .limit(count.get(JAVA_INT, 0))
+                            .boxed()
+                            .toList());
         }
     }
 }

@@ -47,14 +47,16 @@ public final class SocketOwner {
 
     /** Looks up one socket, as sock_diag(7) describes. */
     static OptionalInt query(InetSocketAddress from, InetSocketAddress to) {
-        int socket = Libc.call("socket", AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG).asInt();
+        int socket = Libc.call("socket", AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG)
+                .asInt();
         if (socket < 0) {
             return OptionalInt.empty();
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment buffer = arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(request(from, to), RESPONSE_BYTES));
             var _ = Libc.call("send", socket, buffer.address(), REQUEST_BYTES, 0);
-            int length = Libc.call("recv", socket, buffer.address(), RESPONSE_BYTES, MSG_DONTWAIT).asInt();
+            int length = Libc.call("recv", socket, buffer.address(), RESPONSE_BYTES, MSG_DONTWAIT)
+                    .asInt();
             ByteBuffer response = ByteBuffer.wrap(buffer.toArray(JAVA_BYTE));
             // Without such a connection, the kernel describes a listener at that port, which has no remote port.
             boolean connected = response.getShort(22) == (short) to.getPort();
@@ -71,8 +73,13 @@ public final class SocketOwner {
     private static byte[] request(InetSocketAddress from, InetSocketAddress to) {
         byte[] source = from.getAddress().getAddress();
         ByteBuffer request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());
-        request.putInt(REQUEST_BYTES).putShort(SOCK_DIAG_BY_FAMILY).putShort(NLM_F_REQUEST).putLong(0);
-        request.put((byte) (source.length == 4 ? AF_INET : AF_INET6)).put(IPPROTO_TCP).putShort((short) 0);
+        request.putInt(REQUEST_BYTES)
+                .putShort(SOCK_DIAG_BY_FAMILY)
+                .putShort(NLM_F_REQUEST)
+                .putLong(0);
+        request.put((byte) (source.length == 4 ? AF_INET : AF_INET6))
+                .put(IPPROTO_TCP)
+                .putShort((short) 0);
         request.putInt(-1).order(ByteOrder.BIG_ENDIAN); // in any state
         request.putShort((short) from.getPort()).putShort((short) to.getPort());
         request.put(Arrays.copyOf(source, 16)).put(Arrays.copyOf(to.getAddress().getAddress(), 16));
@@ -103,7 +110,8 @@ public final class SocketOwner {
     }
 
     private static String text(InetSocketAddress end) {
-        return words(end.getAddress().getAddress()) + ":" + HexFormat.of().withUpperCase().toHexDigits((short) end.getPort());
+        return words(end.getAddress().getAddress()) + ":"
+                + HexFormat.of().withUpperCase().toHexDigits((short) end.getPort());
     }
 
     private static String words(byte[] address) {

@@ -35,7 +35,8 @@ class LocalUsersIT {
                         "bash",
                         "-c",
                         script,
-                        String.valueOf(Objects.requireNonNull(agent.api()).bound().getPort()),
+                        String.valueOf(
+                                Objects.requireNonNull(agent.api()).bound().getPort()),
                         request,
                         request.startsWith("PUT") ? "Content-Length: 3\\r\\n\\r\\nnew" : "\\r\\n")
                 .redirectErrorStream(true)

@@ -37,7 +37,8 @@ class PartialTotalIT {
             assertTrue(assertProblem(503, api.get(path)).is(ProblemKind.PARTIAL));
             assertTrue(api.get(path + "?partial=true").body().contains("\"partial\":true"));
         }
-        assertTrue(CommandRun.at(ada, "aggregate", "get", "spent").expectError(1).contains("--partial"));
+        assertTrue(
+                CommandRun.at(ada, "aggregate", "get", "spent").expectError(1).contains("--partial"));
         assertTrue(CommandRun.at(ada, "count", "--partial").out().startsWith("at least 1 "));
         assertTrue(CommandRun.at(ada, "aggregate", "watch", "spent", "--partial", "--count", "1")
                 .out()

@@ -371,7 +371,9 @@ class TreeMembersIT {
         assertNull(query.asked(), "a partial count is no total");
         query.answers().forEach(answer -> assertNotNull(answer.agent()));
         assertEquals(200, api.put("/v1/entries/late", "x").statusCode());
-        assertTrue(CommandRun.at(asker(), "count", "--partial", "--key", "late").out().contains(": at least "));
+        assertTrue(CommandRun.at(asker(), "count", "--partial", "--key", "late")
+                .out()
+                .contains(": at least "));
         String counted = "is in a swarm of at least " + SWARM.agents().size();
         String diagnosis = Eventually.read(
                         () -> CommandRun.at(asker(), "doctor"), run -> run.out().contains(counted))

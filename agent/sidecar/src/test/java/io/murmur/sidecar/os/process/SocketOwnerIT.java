@@ -18,7 +18,8 @@ class SocketOwnerIT {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress();
             InetSocketAddress from;
-            try (SocketChannel client = dualStack ? SocketChannel.open() : SocketChannel.open(StandardProtocolFamily.INET)) {
+            try (SocketChannel client =
+                    dualStack ? SocketChannel.open() : SocketChannel.open(StandardProtocolFamily.INET)) {
                 client.connect(to);
                 from = (InetSocketAddress) client.getLocalAddress();
                 assertEquals(OptionalInt.of(Account.ownUser()), SocketOwner.query(from, to));
