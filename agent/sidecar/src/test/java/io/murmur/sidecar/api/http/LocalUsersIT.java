@@ -53,7 +53,8 @@ class LocalUsersIT {
             String response = asNobody(agent, request);
             assertTrue(response.startsWith("HTTP/1.1 403") && response.contains("the user nobody"), response);
         }
-        assertTrue(asNobody(agent, "GET /v1/health/live").startsWith("HTTP/1.1 200"));
+        String health = asNobody(agent, "GET /v1/health/live");
+        assertTrue(health.startsWith("HTTP/1.1 200"), health);
         assertTrue(Requests.to(agent).get("/v1/entries/key").body().contains("\"old\""));
     }
 
