@@ -91,6 +91,7 @@ public final class DataAudit {
         collection.check(serving);
         processes.update();
         largeValues.update(log.fresh());
+        log.fresh().forEach(this::noteOverwrite);
         readiness.check();
         if (swarm.allHonest()) {
             removals.confirmed().forEach(this::checkSaved);
@@ -108,6 +109,23 @@ public final class DataAudit {
         ValueLog.Value bytes = value.value;
         if (!log.wasSaved(value, index -> bytes == null || bytes.wasEverAt(index))) {
             judge(value, null, "an acknowledged write is saved", "is on no disk");
+        }
+    }
+
+    /** Notes whether a large value replaces one that its writer had, while a lasting peer could have stored both. */
+    private void noteOverwrite(Copies fresh) {
+        ValueLog.Value bytes = fresh.value;
+        long sinceMillis = swarm.trueMillis() - Absences.MARGIN_MILLIS;
+        if (bytes != null
+                && !absences.wasAwayAfter(fresh.author, sinceMillis)
+                && absences.senders(fresh.author)
+                        .anyMatch(peer -> !absences.wasAwayAfter(peer, sinceMillis)
+                                && !agent(peer).lifecycle().leaving()
+                                && LargeValues.isKeeper(swarm, peer, fresh.entry))) {
+            bytes.previous = log.versions(fresh)
+                    .filter(other -> other.reached.get(fresh.author) && fresh.entry.supersedes(other.entry))
+                    .reduce((one, other) -> one.entry.supersedes(other.entry) ? one : other)
+                    .orElse(null);
         }
     }
 
@@ -248,7 +266,7 @@ public final class DataAudit {
                 .toList();
     }
 
-    /** Departures are judged as they happen, so what is left to find is a running agent that has dropped the bytes. */
+    /** Finds bytes that a running agent has dropped, and an entry that has replaced a value without its bytes. */
     private void judgeBytes(ValueLog.Value bytes) {
         Copies value = bytes.copies;
         if (value.holders.intersects(judged)
@@ -261,7 +279,10 @@ public final class DataAudit {
 
     private @Nullable Limit whyBytesAreLost(ValueLog.Value bytes) {
         if (!bytes.wasDropped()) {
-            return Limit.LOST_DISK;
+            boolean shared = IntStream.range(0, swarm.capacity())
+                    .anyMatch(index -> index != bytes.copies.author && !swarm.isJob(index) && bytes.wasEverAt(index));
+            boolean destroys = bytes.previous != null && !hasEnded(bytes.previous) && !shared;
+            return destroys ? null : Limit.LOST_DISK;
         }
         if (log.versions(bytes.copies).anyMatch(each -> each.skewed)) {
             return Limit.WRONG_CLOCK;

@@ -14,6 +14,12 @@ public final class LargeValues {
                 && entry.referenceBytes() <= swarm.plan().settings().gossip().contentBytesMax();
     }
 
+    /** Returns whether an agent is lasting, and has room for a value besides those that are on their way to it. */
+    static boolean isKeeper(Swarm swarm, int index, Entry entry) {
+        return !swarm.isJob(index)
+                && freeBytes(swarm, index) - entry.referenceBytes() >= swarm.storeBytesMax(index) / 2;
+    }
+
     /** Returns the room in an agent's store. A value that none of its entries refers to takes none. */
     public static long freeBytes(Swarm swarm, int index) {
         long free = swarm.storeBytesMax(index);

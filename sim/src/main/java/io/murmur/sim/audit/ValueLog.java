@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Follows the bytes of large values, by looking into every agent's store after each round. */
 final class ValueLog {
@@ -18,6 +19,10 @@ final class ValueLog {
         private static final long NEVER = Long.MAX_VALUE;
 
         final Copies copies;
+
+        /** The entry that it has replaced, if that must outlast a loss of the writer. */
+        @Nullable
+        Copies previous;
 
         /** The round since which each agent stores them. */
         private final long[] sinceRounds;

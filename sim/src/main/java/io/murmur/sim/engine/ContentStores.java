@@ -1,8 +1,6 @@
 package io.murmur.sim.engine;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.state.Kind;
-import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The large values that the hosts of a shard's agents store, by the agents' indices in the swarm. */
 final class ContentStores {
-    /** A sweep scans the state, so it waits for this many new values. */
+    /** A sweep scans the store, so it waits for this many new values. */
     private static final int SWEEP_EVERY = 16;
 
     private final Map<Integer, Store> stores = new HashMap<>();
@@ -30,16 +28,6 @@ final class ContentStores {
 
         long bytes;
         int added;
-
-        void sweep(State state) {
-            Set<Hash> referenced = new HashSet<>();
-            state.trie().forEach(entry -> {
-                if (entry.kind() == Kind.REFERENCE) {
-                    referenced.add(entry.reference());
-                }
-            });
-            drop(content -> !referenced.contains(content));
-        }
 
         void drop(Predicate<Hash> dropped) {
             values.keySet().removeIf(dropped);
@@ -63,11 +51,11 @@ final class ContentStores {
         return store == null ? null : store.values.get(content);
     }
 
-    /** Drops the values that no entry of the agent's state refers to, if a write needs their room. */
-    void makeRoom(int agent, long length, State state) {
+    /** Drops the values that no entry refers to, if a write needs their room. */
+    void makeRoom(int agent, long length, Predicate<Hash> referenced) {
         Store store = stores.get(agent);
         if (store != null && !hasRoom(agent, length)) {
-            store.sweep(state);
+            store.drop(referenced.negate());
         }
     }
 
@@ -77,14 +65,14 @@ final class ContentStores {
     }
 
     /** Stores a value if it fits, and ends a read that waits for it. */
-    void put(int agent, Hash content, Bytes value, State state) {
+    void put(int agent, Hash content, Bytes value, Predicate<Hash> referenced) {
         Store store = stores.computeIfAbsent(agent, _ -> new Store());
         store.reads.remove(content);
         if (store.values.containsKey(content)) {
             return;
         }
         if (++store.added % SWEEP_EVERY == 0) {
-            store.sweep(state);
+            store.drop(referenced.negate());
         }
         if (hasRoom(agent, value.length())) {
             store.values.put(content, value);

@@ -207,7 +207,7 @@ final class Shard implements ShardPrograms.Shard {
 
     /** Stores a large value at the current agent, if it fits. All agents share one copy of its bytes. */
     void store(Hash content, Bytes value) {
-        contents.put(current(), content, VALUES.intern(value), currentAgent().state());
+        contents.put(current(), content, VALUES.intern(value), currentAgent()::refersTo);
     }
 
     Worker worker() {

@@ -137,10 +137,17 @@ public final class Swarm implements AutoCloseable {
         Shard shard = shardOf(index);
         Hash content = shard.tools().hasher().value(value.toArray(), 0, value.length());
         command(index, agent -> {
-            shard.contents().makeRoom(index, value.length(), agent.state());
+            shard.contents().makeRoom(index, value.length(), agent::refersTo);
             shard.store(content, value);
         });
         return stores(index, content) ? new EntryDraft.LargeValue(content, value.length()) : null;
+    }
+
+    /** Returns whether a running agent may write a large value that it stores, or must first get it to a peer. */
+    public boolean upload(int index, byte[] key, EntryDraft.LargeValue value) {
+        boolean[] done = {false};
+        command(index, agent -> done[0] = agent.upload(nowNanos(), key, Scope.SWARM, value));
+        return done[0];
     }
 
     /** Limits the total size of each agent's large values in turn; 0 for no limit. */

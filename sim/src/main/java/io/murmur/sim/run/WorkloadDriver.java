@@ -196,6 +196,9 @@ final class WorkloadDriver {
             return swarm.put(write.writer, key, write.value.toArray());
         }
         EntryDraft.Content value = large ? swarm.store(write.writer, write.value) : new EntryDraft.Value(write.value);
+        if (value instanceof EntryDraft.LargeValue stored && !swarm.upload(write.writer, key, stored)) {
+            return new Outcome.Rejected(WriteRejection.BUSY);
+        }
         return value == null
                 ? null
                 : swarm.write(write.writer, new EntryDraft(write.key, value, Scope.SWARM, write.lifetime));

@@ -18,6 +18,7 @@ import io.murmur.protocol.wire.HandoverMessage;
 import io.murmur.protocol.wire.Malformed;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.UploadMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
@@ -153,6 +154,7 @@ final class DatagramHandler {
             case Family.ROOM -> agent.deletions().onRoom(datagram.sender(), FullRepair.room(body(index, datagram)));
             case Family.EXPIRY -> true; // read with its entry
             case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body(index, datagram)), datagram, reply);
+            case Family.UPLOAD -> agent.confirmations().receive(UploadMessage.read(body(index, datagram)), reply);
             case Family.STABLE -> StableState.receive(agent.gossip(), body(index, datagram), datagram, reply);
             case Family.COPY ->
                 agent.gossip().repair().onCopyMessage(CopyMessage.read(body(index, datagram)), datagram, reply);

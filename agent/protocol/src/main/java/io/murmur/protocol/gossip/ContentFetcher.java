@@ -57,6 +57,7 @@ public final class ContentFetcher {
     private final Extension extension;
     private final ContentIndex index;
     private final ContentRoutes routes;
+    private final Uploads uploads;
     private List<ContentFetch> fetches = List.of();
     private boolean ticking;
 
@@ -66,6 +67,11 @@ public final class ContentFetcher {
         this.extension = gossip.extension();
         this.index = new ContentIndex(gossip);
         this.routes = new ContentRoutes(local, extension.links(), index);
+        this.uploads = new Uploads(gossip, index);
+    }
+
+    public Uploads uploads() {
+        return uploads;
     }
 
     public ContentIndex index() {
@@ -185,8 +191,8 @@ public final class ContentFetcher {
         Bytes content = local.content(request.content());
         if (content != null && request.offset() < content.length()) {
             int next = sendWindow(request, content, content.length(), reply);
-            if (next == content.length() && request.offset() % Reassembly.PART_BYTES == 0) {
-                index.onSent(request.content());
+            if (request.offset() % Reassembly.PART_BYTES == 0) {
+                index.onSent(request.content(), next == content.length());
             }
         } else if (content != null || !relay(request, reply)) {
             reply.add(new Message.Chunk(request.content(), 0, 0, Bytes.NONE));
@@ -269,7 +275,7 @@ public final class ContentFetcher {
         }
         fetch.timeouts = 0;
         if (fetch.assembly.accept(message.offset(), message.part(), local.nowNanos())) {
-            reply.add(new Message.Fetch(fetch.content, fetch.assembly.received()));
+            requestNext(fetch, reply);
         } else if (fetch.routed && message.part().length() == PLACEHOLDER.length()) {
             fetch.polling = true;
         }
@@ -278,6 +284,18 @@ public final class ContentFetcher {
         }
         if (fetch.assembly.isComplete()) {
             finish(fetch);
+        }
+    }
+
+    /**
+     * Fetches that somebody waits for share several windows per round trip. Eager ones keep to one, because all members
+     * fetch from the writer at once.
+     */
+    private void requestNext(ContentFetch fetch, Reply reply) {
+        boolean awaited = fetch.purpose == Purpose.READ || routes.holder(fetch) != null;
+        int end = fetch.assembly.widen(awaited ? Reassembly.WINDOWS_MAX / fetches.size() : 1);
+        for (int at = fetch.assembly.received(); at < end; at += Reassembly.WINDOW * Reassembly.PART_BYTES) {
+            reply.add(new Message.Fetch(fetch.content, at));
         }
     }
 

@@ -7,6 +7,9 @@ import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Version;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,8 +38,12 @@ public final class ContentIndex {
     private static final int RECHECK_ADDED_MIN = 64;
     /** The delay before a retry doubles this many times. */
     private static final int DOUBLINGS_MAX = 4;
-    /** The retries per second while none succeeds. It bounds what values that nobody has can cost. */
+    /** The retries per second while none succeeds. */
     private static final int RETRIES_MAX = 16;
+    /** This long after the last sign that a retry may succeed, the agent only samples the values that have failed. */
+    private static final long RETRYING_NANOS = 60 * SECOND;
+    /** One sample in this many reviews bounds what values that nobody has can cost. */
+    private static final int REVIEWS_PER_SAMPLE = 16;
     /** After this many failures, a value is unavailable. */
     private static final int FAILURES_MIN = 2;
     /** Readiness stops waiting once no awaited value has made progress for this long. */
@@ -44,6 +51,9 @@ public final class ContentIndex {
 
     /** After a restart, other groups may take this long to become reachable. */
     private static final long REUNION_NANOS = 30 * SECOND;
+
+    /** How long an upload takes room after its last progress. Its entry may be overwritten before it arrives. */
+    private static final long UPLOAD_NANOS = 5 * SECOND;
 
     private static final int EXAMPLES_MAX = 3;
 
@@ -62,6 +72,10 @@ public final class ContentIndex {
 
     private MissingValues missing = MissingValues.NONE;
     private int retries;
+    private long retryingNanos = Long.MIN_VALUE;
+    private long reviews;
+    private int lastPeers;
+    private boolean reachedAllGroups;
     private int addsUntilRecheck = RECHECK_ADDED_MIN;
     private long recheckedNanos;
     private long progressNanos;
@@ -96,11 +110,35 @@ public final class ContentIndex {
         reunionNanos = local.nowNanos() + REUNION_NANOS;
     }
 
-    /** Records that the last part of a value was sent to a peer. */
-    void onSent(Hash content) {
+    /** Treats a value as referenced until its entry arrives, or its upload stalls. */
+    public void expect(Hash content, int length, boolean own) {
+        boolean known = references.containsKey(content);
+        Reference reference = index(content);
+        Origin origin = new Origin(Version.NEVER + 1, 0, Scope.GROUP);
+        reference.expected = Entry.reference(
+                origin, new byte[1], content, length, local.tools().hasher());
+        reference.expectedNanos = local.nowNanos();
+        reference.unsent |= own && !known;
+    }
+
+    private @Nullable Entry expected(Reference reference) {
+        long activeNanos = Math.max(reference.expectedNanos, reference.servedNanos);
+        return local.nowNanos() - activeNanos < UPLOAD_NANOS ? reference.expected : null;
+    }
+
+    /** Returns the reference of a value that is being uploaded, or null. */
+    @Nullable
+    Reference uploading(Hash content) {
+        Reference reference = references.get(content);
+        return reference != null && expected(reference) != null ? reference : null;
+    }
+
+    /** Records that parts of a value were sent to a peer. */
+    void onSent(Hash content, boolean last) {
         Reference reference = references.get(content);
         if (reference != null) {
-            reference.unsent = false;
+            reference.servedNanos = local.nowNanos();
+            reference.unsent &= !last;
         }
     }
 
@@ -110,12 +148,17 @@ public final class ContentIndex {
         return reference != null && reference.unsent;
     }
 
-    /** Indexes a reference that the state has, and queues its value if that is missing. */
-    private Reference add(Entry entry) {
+    private Reference index(Hash content) {
         if (--addsUntilRecheck <= 0) {
             recheck();
         }
-        Reference reference = references.computeIfAbsent(entry.reference(), Reference::new);
+        return references.computeIfAbsent(content, Reference::new);
+    }
+
+    /** Indexes a reference that the state has, and queues its value if that is missing. */
+    private Reference add(Entry entry) {
+        Reference reference = index(entry.reference());
+        reference.expected = null;
         reference.keys.addFirst(entry.key());
         evictedNanos = Long.MIN_VALUE;
         if (isEager(entry) && !isStored(reference)) {
@@ -129,9 +172,9 @@ public final class ContentIndex {
     }
 
     /** Queues a value that a peer asks this agent to store, whatever its size. Returns false if it does not fit. */
-    public boolean request(Entry entry, Reply peer) {
-        Reference reference = references.get(entry.reference());
-        if (reference == null || !makeRoom(entry.referenceBytes())) {
+    public boolean request(Hash content, long length, Reply peer) {
+        Reference reference = references.get(content);
+        if (reference == null || !makeRoom(length)) {
             return false;
         }
         reference.holder = new Source(peer.to(), peer.reach());
@@ -161,7 +204,7 @@ public final class ContentIndex {
         return references.get(content);
     }
 
-    /** Returns a visible entry that refers to a value, or null. */
+    /** Returns a visible or expected entry that refers to a value, or null. */
     @Nullable
     Entry entry(Reference reference) {
         for (Hash key : reference.keys) {
@@ -170,7 +213,7 @@ public final class ContentIndex {
                 return entry;
             }
         }
-        return null;
+        return expected(reference);
     }
 
     /** Returns the entry of a value that the agent should store and lacks, or null. */
@@ -200,7 +243,7 @@ public final class ContentIndex {
         return local.host().hasRoom(bytes);
     }
 
-    private boolean isReferenced(Hash content) {
+    boolean isReferenced(Hash content) {
         Reference reference = references.get(content);
         return reference != null && entry(reference) != null;
     }
@@ -256,6 +299,10 @@ public final class ContentIndex {
     }
 
     void onProgress(Hash content) {
+        Reference reference = uploading(content);
+        if (reference != null) {
+            reference.expectedNanos = local.nowNanos();
+        }
         if (isAwaited(content)) {
             progressNanos = local.nowNanos();
         }
@@ -275,7 +322,10 @@ public final class ContentIndex {
             if (reference.holder != null) {
                 local.host().keep(content);
             }
-            retries += reference.failures > 0 ? 2 : 0; // others that failed are probably available again too
+            if (reference.failures > 0) { // others that failed are probably available again too
+                retries += 2;
+                resumeRetries();
+            }
             resolve(reference);
         }
     }
@@ -287,10 +337,12 @@ public final class ContentIndex {
         }
         reference.failedNanos = local.nowNanos();
         reference.holder = null;
+        reference.expected = null;
         if (fetching.remove(reference)) {
             // A value that has failed for long must not delay the retry of one that was merely unlucky.
             if (++reference.failures <= FAILURES_MIN) {
                 failed.addFirst(reference);
+                resumeRetries();
             } else {
                 failed.addLast(reference);
             }
@@ -356,7 +408,10 @@ public final class ContentIndex {
                 resolve(reference);
                 continue;
             }
-            if (unfit.contains(reference)) {
+            if (entry.equals(reference.expected)) {
+                pending++;
+                continue;
+            } else if (unfit.contains(reference)) {
                 smallestUnfit = Math.min(smallestUnfit, entry.referenceBytes());
             } else if (reference.failures >= FAILURES_MIN) {
                 unavailable++;
@@ -380,8 +435,19 @@ public final class ContentIndex {
         }
     }
 
+    private void resumeRetries() {
+        retryingNanos = local.nowNanos() + RETRYING_NANOS;
+    }
+
     private void scheduleRetries() {
-        retries = RETRIES_MAX;
+        boolean reachesAllGroups = gossip.extension().allGroupsReachable();
+        if (local.peers() > lastPeers || (reachesAllGroups && !reachedAllGroups) || isAwaiting()) {
+            resumeRetries();
+        }
+        lastPeers = local.peers();
+        reachedAllGroups = reachesAllGroups;
+        int samples = ++reviews % REVIEWS_PER_SAMPLE == 0 ? 1 : 0;
+        retries = local.nowNanos() < retryingNanos ? RETRIES_MAX : samples;
         due.clear();
         for (Reference reference : failed) {
             // readiness would stop waiting during a longer delay
@@ -427,7 +493,7 @@ public final class ContentIndex {
         for (Reference reference : List.copyOf(references.values())) {
             reference.keys.removeIf(key -> reference.at(key, local.state()) == null);
             keys += reference.keys.size();
-            if (reference.keys.isEmpty()) {
+            if (reference.keys.isEmpty() && expected(reference) == null) {
                 resolve(reference);
                 references.remove(reference.content);
             } else if (!failed.contains(reference) && !unfit.contains(reference) && wanted(reference) != null) {

@@ -89,7 +89,8 @@ final class ContentRoutes {
     }
 
     /** Returns the agent that is handing a value over to this one, or null. */
-    private @Nullable Source holder(ContentFetch fetch) {
+    @Nullable
+    Source holder(ContentFetch fetch) {
         Reference reference = index.find(fetch.content);
         return reference == null ? null : reference.holder;
     }

@@ -12,13 +12,17 @@ final class Reassembly {
     /** The length of a part in bytes, which fits in any datagram. */
     static final int PART_BYTES = 1_000;
 
+    /** The maximum number of windows that are requested at once. */
+    static final int WINDOWS_MAX = Long.SIZE / WINDOW;
+
     private static final int ATTEMPTS_MAX = 8;
 
     private final byte[] bytes;
     private int received;
     /** Bit i is set if the part i positions after {@link #received} has arrived. */
-    private int outOfOrder;
+    private long outOfOrder;
 
+    private int windows = 1;
     private int windowEnd;
     private int attempts;
     private long progressNanos;
@@ -50,7 +54,7 @@ final class Reassembly {
         if (ahead < 0 || ahead % PART_BYTES != 0 || offset >= windowEnd || !expectedLength) {
             return false;
         }
-        int bit = 1 << (ahead / PART_BYTES);
+        long bit = 1L << (ahead / PART_BYTES);
         if ((outOfOrder & bit) != 0) {
             return false;
         }
@@ -81,7 +85,14 @@ final class Reassembly {
     }
 
     private void openWindow() {
-        windowEnd = (int) Math.min((long) received + WINDOW * PART_BYTES, bytes.length);
+        windowEnd = (int) Math.min((long) received + windows * WINDOW * PART_BYTES, bytes.length);
+    }
+
+    /** Doubles the windows to request next, up to a maximum, and returns where they end. A timeout goes back to one. */
+    int widen(int max) {
+        windows = Math.clamp(max, 1, Math.min(2 * windows, WINDOWS_MAX));
+        openWindow();
+        return windowEnd;
     }
 
     /** Returns whether a retry is due, and if so counts the attempt. */
@@ -103,6 +114,7 @@ final class Reassembly {
     /** Restarts the timeout, for a request from the first missing part. */
     void restartTimeout(long nowNanos) {
         progressNanos = nowNanos;
+        windows = 1;
         openWindow();
     }
 

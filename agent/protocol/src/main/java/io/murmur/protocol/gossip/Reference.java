@@ -25,6 +25,16 @@ final class Reference {
     @Nullable
     Source holder;
 
+    /** Stands in for the entry of a value that is being uploaded, which its writer has yet to write. */
+    @Nullable
+    Entry expected;
+
+    /** When that upload was last requested, or made progress. */
+    long expectedNanos;
+
+    /** When a peer last requested a part of the value. */
+    long servedNanos = Long.MIN_VALUE / 2;
+
     /** Whether this agent wrote the value, and has sent it to nobody. */
     boolean unsent;
 

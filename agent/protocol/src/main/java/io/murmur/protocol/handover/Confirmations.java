@@ -11,8 +11,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.HandoverMessage;
+import io.murmur.protocol.wire.UploadMessage;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when writes are saved, by this agent's disk or by lasting peers, and confirms what peers ask of it. */
 public final class Confirmations {
@@ -133,10 +135,19 @@ public final class Confirmations {
         switch (message) {
             case HandoverMessage.Request request -> responder.respond(request, reply, this::save);
             case HandoverMessage.Response response -> {
+                gossip.onUploadResponse(response, reply);
                 requests.onResponse(response, header);
                 settle();
             }
         }
+    }
+
+    /** Returns false if the message is malformed. */
+    public boolean receive(@Nullable UploadMessage upload, Reply reply) {
+        if (upload != null) {
+            responder.respond(upload, reply, this::save);
+        }
+        return upload != null;
     }
 
     public void fire(long firedTurn) {

@@ -4,6 +4,7 @@ import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.Repair;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
@@ -15,8 +16,10 @@ import io.murmur.protocol.wire.HandoverMessage.Response;
 import io.murmur.protocol.wire.HandoverMessage.Single;
 import io.murmur.protocol.wire.HandoverMessage.Subtree;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.UploadMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -41,8 +44,23 @@ final class HandoverResponder {
         if (!gossip.local().lifecycle().leaving() && request.items().stream().noneMatch(this::needsLasting)) {
             request.items().forEach(item -> answers.add(answer(gossip, item, reply)));
         }
-        Response response = new Response(request.number(), answers);
-        long token = answers.contains(Answer.STORED) ? save.getAsLong() : 0;
+        send(new Response(request.number(), answers), reply, save);
+    }
+
+    void respond(UploadMessage upload, Reply reply, LongSupplier save) {
+        Answer answer = Answer.REFUSED;
+        if (!gossip.local().lifecycle().leaving() && !gossip.sync().reliesOnLasting()) {
+            gossip.contents().index().expect(upload.content(), upload.length(), false);
+            answer = answer(gossip, upload.content(), upload.length(), reply);
+        }
+        if (answer == Answer.STORED) { // until the save ends, silence would mark this agent as one of 0.8
+            reply.add(new Response(upload.number(), List.of(Answer.LACKING)).wrap());
+        }
+        send(new Response(upload.number(), Arrays.asList(answer)), reply, save);
+    }
+
+    private void send(Response response, Reply reply, LongSupplier save) {
+        long token = response.answers().contains(Answer.STORED) ? save.getAsLong() : 0;
         if (token == 0) {
             reply.add(response.wrap());
         } else if (unsaved.size() < UNSAVED_MAX) {
@@ -99,10 +117,14 @@ final class HandoverResponder {
                 || gossip.expiries().isExpired(entry)) {
             return Answer.STORED;
         }
-        if (local.content(entry.reference()) != null) {
-            local.host().keep(entry.reference());
+        return answer(gossip, entry.reference(), entry.referenceBytes(), reply);
+    }
+
+    private static Answer answer(Gossip gossip, Hash content, long length, Reply reply) {
+        if (gossip.local().content(content) != null) {
+            gossip.local().host().keep(content);
             return Answer.STORED;
         }
-        return gossip.contents().index().request(entry, reply) ? Answer.LACKING : Answer.REFUSED;
+        return gossip.contents().index().request(content, length, reply) ? Answer.LACKING : Answer.REFUSED;
     }
 }

@@ -87,19 +87,19 @@ class MissingValuesTest {
     }
 
     @Test
-    void retriesCostTheSameHoweverManyValuesAreLost() {
+    void lostValuesSoonCostOneAttemptIn16Seconds() {
         writeLost(500);
-        swarm.run(60 * SECOND);
+        swarm.run(150 * SECOND);
         swarm.history().clear();
 
-        swarm.run(10 * SECOND);
+        swarm.run(64 * SECOND);
 
         long requests = swarm.history().sendings().stream()
                 .filter(sending -> sending.from() == 1)
                 .flatMap(sending -> sending.datagram().messages().stream())
                 .filter(Message.Fetch.class::isInstance)
                 .count();
-        assertTrue(requests > 0 && requests <= 10 * 16 * 13, requests + " requests");
+        assertTrue(requests > 0 && requests <= 4 * 13, requests + " requests");
     }
 
     @Test
@@ -116,6 +116,21 @@ class MissingValuesTest {
         }
 
         assertTrue(swarm.until(() -> stores(1, entries), 20 * SECOND));
+    }
+
+    @Test
+    void aValueAmongManyLostOnesArrivesSoonAfterALongPartition() {
+        writeLost(100);
+        swarm.run(5 * SECOND);
+        swarm.network().only((_, to) -> to != 0);
+        Entry entry = swarm.putLarge(0, "prompt", LENGTH);
+        swarm.run(SECOND);
+        swarm.network().only((_, _) -> false);
+        swarm.run(300 * SECOND);
+
+        swarm.network().heal();
+
+        assertTrue(swarm.until(() -> swarm.stores(1, entry), 60 * SECOND));
     }
 
     @Test

@@ -430,13 +430,21 @@ public final class Swarm {
         return put(index, key, bytes(value));
     }
 
-    /** Writes a large value of random bytes, and returns its entry. */
+    /** Writes a large value of random bytes without an upload, and returns its entry. */
     public Entry putLarge(int index, String key, int length) {
+        return putLarge(index, key, storeLarge(index, key, length));
+    }
+
+    public EntryDraft.LargeValue storeLarge(int index, String key, int length) {
         byte[] value = new byte[length];
         new Random(31 * nowNanos() + key.hashCode()).nextBytes(value);
         Hash hash = tools().hasher().value(value, 0, length);
         host(index).store(hash, Bytes.of(value));
-        EntryDraft draft = new EntryDraft(Bytes.of(bytes(key)), new EntryDraft.LargeValue(hash, length), Scope.SWARM);
+        return new EntryDraft.LargeValue(hash, length);
+    }
+
+    public Entry putLarge(int index, String key, EntryDraft.LargeValue value) {
+        EntryDraft draft = new EntryDraft(Bytes.of(bytes(key)), value, Scope.SWARM);
         Outcome[] outcome = new Outcome[1];
         act(index, agent -> outcome[0] = agent.write(nowNanos(), draft));
         return ((Outcome.Written) outcome[0]).entry();

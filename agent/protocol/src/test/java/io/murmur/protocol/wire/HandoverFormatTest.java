@@ -3,6 +3,7 @@ package io.murmur.protocol.wire;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.HandoverMessage.Answer;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,6 +40,15 @@ class HandoverFormatTest {
                                 new HandoverMessage.Subtree(5, 0x88L << 56, 9),
                                 new HandoverMessage.Single(new Message.Offer(1, 2, 3), false),
                                 new HandoverMessage.Single(new Message.Offer(4, 5, 6), true))));
+    }
+
+    @Test
+    void anUploadNamesItsValue() {
+        Bytes encoded = bytes("17 00000007" + "00".repeat(Hash.BYTES) + "00004e20");
+        UploadMessage upload = new UploadMessage(7, Hash.ZERO, 20_000);
+
+        assertEquals(new Message.Extension(encoded), upload.wrap());
+        assertEquals(upload, UploadMessage.read(new RecordReader(encoded)));
     }
 
     @Test

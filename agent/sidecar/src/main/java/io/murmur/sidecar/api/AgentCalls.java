@@ -78,7 +78,10 @@ public final class AgentCalls {
                                 + (node.budget().swarm() == null
                                         ? "the agent's limits or memory"
                                         : "the limit that `murmur capacity` shows"));
-            case BUSY -> Problem.of(ProblemKind.BUSY, "the other agents have yet to apply earlier writes; retry later");
+            case BUSY ->
+                Problem.of(
+                        ProblemKind.BUSY,
+                        "the other agents have yet to apply earlier writes, or to fetch this large value; retry later");
             case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
             case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));
             case IDENTITY -> duplicateIdentity();

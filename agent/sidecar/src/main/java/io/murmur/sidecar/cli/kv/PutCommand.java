@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.kv;
 
-import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  murmur put logo --file logo.png --copies 3",
             "  murmur put --own status busy --ttl 10m"
         })
-public final class PutCommand extends ApiCommand {
+public final class PutCommand extends TransferCommand {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key to write.")
     private String key = "";
 
@@ -57,8 +57,10 @@ public final class PutCommand extends ApiCommand {
     public Integer call() {
         String path = "/v1/entries/" + Client.escaped(key) + "?" + scope.parameter() + writers.parameter()
                 + lifetime.parameter() + copies.parameter();
+        byte[] content = content();
+        Function<Client, String> put = client -> client.put(path, content, condition.headers());
         show(
-                client().put(path, content(), condition.headers()),
+                file == null ? put.apply(client()) : send(put), // a peer may take long to fetch a large value
                 EntryDocument.class,
                 (entry, out) -> out.println(entry.label() + " written, version " + entry.version()));
         return 0;

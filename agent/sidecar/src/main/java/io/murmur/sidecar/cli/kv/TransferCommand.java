@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The base class of export and import, which retry under back-pressure, and show their progress. */
+/** The base class of commands that retry under back-pressure, and may show their progress. */
 abstract class TransferCommand extends ApiCommand {
     private static final long PROGRESS_NANOS = 500_000_000;
     private static final long RETRY_NANOS = 60_000_000_000L;

@@ -81,7 +81,7 @@ public final class MemoryTrouble implements Observer {
         if (budget.contentBytes() > threshold
                 && (budget.contentBytes() != sweptBytes || ++checksSinceSweep >= SWEEP_CHECKS)) {
             checksSinceSweep = 0;
-            node.sweep(); // replaced values take no room that a write could not have
+            node.sweep().join(); // replaced values take no room that a write could not have
             sweptBytes = budget.contentBytes();
         }
         long bytes = budget.contentBytes();

@@ -5,7 +5,6 @@ import io.murmur.config.HeapShares;
 import io.murmur.crdt.MergingValues;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.flow.Lane;
@@ -20,7 +19,6 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
@@ -99,7 +97,7 @@ public final class Node implements AutoCloseable {
         this.offered = offered;
         this.address = observers.address();
         this.tasks = observers.tasks();
-        this.values = new LargeValues(store.contents(), observers.requests().contents(), this::view);
+        this.values = new LargeValues(store.contents(), observers.requests().contents(), this);
         this.requests = observers.requests();
         this.network = observers.network();
         this.patterns = observers.patterns();
@@ -350,13 +348,10 @@ public final class Node implements AutoCloseable {
         return writes().put(key, value, scope, Condition.NONE);
     }
 
-    /** Writes a large value, which is gossiped by reference. */
+    /** Writes a large value, which is gossiped by reference. Blocks. */
     public CompletableFuture<Outcome> putLarge(
             byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition) {
-        return values.write(value, () -> view().find(scope, scope.position(key, new Hasher())), content -> {
-            EntryDraft.LargeValue reference = new EntryDraft.LargeValue(content, value.length);
-            return writes().write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition);
-        });
+        return values.write(key, value, scope, lifetime, condition);
     }
 
     /** Completes with a reference's value, fetched from another agent if necessary, or with null if no agent has it. */
@@ -377,9 +372,13 @@ public final class Node implements AutoCloseable {
         return values.read(PublicKeyContent.of(member), () -> execute((agent, now) -> agent.fetchKey(now, member)));
     }
 
-    /** Removes the large values that no entry refers to. */
-    void sweep() {
-        values.sweep();
+    /** Removes the large values that no entry refers to. An owner that returns serves its own again. */
+    CompletableFuture<Boolean> sweep() {
+        return execute((agent, _) -> {
+                    host.evict(agent::refersTo);
+                    return true;
+                })
+                .exceptionally(_ -> false); // a stopped agent needs no room
     }
 
     /**

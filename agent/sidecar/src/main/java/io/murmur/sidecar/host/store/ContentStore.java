@@ -1,7 +1,6 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,10 +11,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +25,6 @@ public final class ContentStore {
 
     /** Reference counts of the values that callers need although no entry may refer to them yet. */
     private final Map<Hash, Integer> claims = new HashMap<>();
-
-    /** The values that the current sweep may remove. Storing or claiming a value takes it out of this set. */
-    private Set<Hash> candidates = new HashSet<>();
 
     /** The fetched values that exceed {@link #bytesMax}, oldest first. Another agent had them, so they may be evicted. */
     private final SequencedSet<Hash> surplus = new LinkedHashSet<>();
@@ -47,9 +40,6 @@ public final class ContentStore {
     private long writableBytes;
     private long marginBytes;
     private long eagerBytesMax = Long.MAX_VALUE;
-
-    private final Object sweeping = new Object();
-    private final AtomicLong sweeps = new AtomicLong();
 
     /** @param bytesMax the agent's own limit on the total size of all values */
     ContentStore(long bytesMax, Runnable onChange) {
@@ -106,7 +96,6 @@ public final class ContentStore {
     public synchronized void putFetched(Hash content, Bytes value) {
         boolean known = values.containsKey(content);
         if (value.length() > eagerBytesMax) {
-            candidates.remove(content);
             if (!known && hasRoom(value.length())) {
                 cachedBytes += cache.put(content, value) == null ? value.length() : 0;
                 trimCache();
@@ -136,7 +125,6 @@ public final class ContentStore {
     }
 
     private boolean store(Hash content, Bytes value, boolean fits) {
-        candidates.remove(content);
         if (!fits && !values.containsKey(content)) {
             return false;
         }
@@ -152,9 +140,11 @@ public final class ContentStore {
         return bytes + length <= bytesMax + (length <= eagerBytesMax ? marginBytes : 0);
     }
 
-    /** Removes at once the values that are neither claimed nor referenced. */
+    /** Removes the values that are neither claimed nor referenced. */
     public synchronized void evict(Predicate<Hash> referenced) {
-        for (Hash content : hashes()) {
+        Set<Hash> all = hashes();
+        all.addAll(cache.keySet());
+        for (Hash content : all) {
             if (!claims.containsKey(content) && !referenced.test(content)) {
                 remove(content);
             }
@@ -172,7 +162,6 @@ public final class ContentStore {
      */
     public synchronized void claim(Hash content) {
         keep(content);
-        candidates.remove(content);
         claims.merge(content, 1, Integer::sum);
     }
 
@@ -183,45 +172,6 @@ public final class ContentStore {
     /** Returns a copy of the set of stored hashes. */
     synchronized Set<Hash> hashes() {
         return new HashSet<>(values.keySet());
-    }
-
-    /**
-     * Removes the values that are neither claimed nor referenced by an entry. Callers that are waiting together share
-     * one sweep.
-     *
-     * @param entries supplies the agent's current entries that refer to large values
-     */
-    public void sweep(Supplier<Stream<Entry>> entries) {
-        long seen = sweeps.get();
-        synchronized (sweeping) {
-            if (sweeps.get() > seen) {
-                return; // another sweep has started since this call
-            }
-            sweeps.incrementAndGet();
-            Set<Hash> unused = markCandidates();
-            if (unused.isEmpty()) {
-                return;
-            }
-            entries.get().forEach(entry -> unused.remove(entry.reference()));
-            drop(unused);
-        }
-    }
-
-    /**
-     * Marks the candidates before the entries are read. A value stored later may belong to an entry that this sweep
-     * misses.
-     */
-    private synchronized Set<Hash> markCandidates() {
-        candidates = hashes();
-        candidates.addAll(cache.keySet());
-        candidates.removeAll(claims.keySet());
-        return new HashSet<>(candidates);
-    }
-
-    private synchronized void drop(Set<Hash> unused) {
-        candidates.retainAll(unused);
-        candidates.forEach(this::remove);
-        candidates.clear();
     }
 
     private void remove(Hash content) {

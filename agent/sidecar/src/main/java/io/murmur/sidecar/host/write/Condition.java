@@ -49,7 +49,7 @@ public interface Condition {
         private final transient @Nullable Entry held;
         private final int draft;
 
-        static final int ALONE = -1;
+        public static final int ALONE = -1;
 
         Unmet(@Nullable Entry held, int draft) {
             super("the condition of the write does not hold", null, false, false);

@@ -9,7 +9,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ContentStoreTest {
@@ -75,7 +74,7 @@ class ContentStoreTest {
         store.limit(20, 0, 5);
         store.putFetched(hash(0), VALUE);
 
-        store.sweep(Stream::empty);
+        store.evict(_ -> false);
 
         assertNull(store.get(hash(0)));
     }

@@ -17,7 +17,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,15 +45,15 @@ class DiscardedStoreTest {
         try (DiskStore store = FaultyDisk.store(directory, new Troubles())) {
             assertEquals(List.of(entry), store.restored().entries());
             store.discarded().add(values, 0);
-            store.contents().sweep(Stream::empty);
+            store.contents().evict(_ -> false);
             save(store, List.of());
         }
         try (DiskStore store = FaultyDisk.store(directory, new Troubles())) {
-            store.contents().sweep(Stream::empty);
+            store.contents().evict(_ -> false);
             assertEquals(values, store.discarded().all());
             assertEquals(content, store.contents().get(hash));
             store.discarded().remove(values.getFirst());
-            store.contents().sweep(Stream::empty);
+            store.contents().evict(_ -> false);
             save(store, List.of());
         }
         try (DiskStore store = FaultyDisk.store(directory, new Troubles())) {

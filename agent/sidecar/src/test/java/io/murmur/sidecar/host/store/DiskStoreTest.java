@@ -168,7 +168,7 @@ class DiskStoreTest {
                     () -> store.elections().load(5, Configuration.NONE),
                     () -> store.decisions().persistAsync(Map.of("name", Bytes.of(new byte[1]))),
                     () -> store.contents().put(Hash.ZERO, Bytes.of(new byte[1])),
-                    () -> store.contents().sweep(Stream::empty));
+                    () -> store.contents().evict(_ -> false));
             AtomicBoolean reported = new AtomicBoolean();
             store.onChange(() -> reported.set(true));
             for (int i = 0; i < changes.size(); i++) {
@@ -215,7 +215,7 @@ class DiskStoreTest {
         crashed.contents().put(hash, content);
         save(crashed, state, 5);
         crashed.track(() -> {
-            crashed.contents().sweep(Stream::empty); // the key is deleted just after the state was read
+            crashed.contents().evict(_ -> false); // the key is deleted just after the state was read
             return SavedStates.of(state, 5);
         });
         crashed.close();
