@@ -43,7 +43,7 @@ class IncompleteIT {
     private static final String SERVED = "(PUT|POST|DELETE) /v1/(entries|services|events)(/.*)?"
             + "|GET /v1/(count|authority|post-quantum/key|census/request)|\\w+ /v1/aggregates/.*/value"
             + "|\\w+ /v1/(application|discarded|network|patterns|tree|leader|groups|members|swarm|revocations|admission"
-            + "|authority/plans|authority/passports|ledger[-a-z]*|sessions|locks|locks-watch|queries|query-responses"
+            + "|authority/(plans|passports|deletions)|ledger[-a-z]*|sessions|locks|locks-watch|queries|query-responses"
             + "|calls|call-[a-z]+|workers|traces|reports|tags|reload|keys|key-permits|version|access|health"
             + "|passport-request|member-keys|join-tokens|enrolments|issuers|delegations|capacity)(/.*)?";
 
