@@ -23,6 +23,8 @@ final class DataScenario {
     /** With the default retention, agents trust their clocks again 7.5 minutes after a jump. */
     private static final int AFTER_SKIP_ROUNDS = 2_400;
 
+    private static final int FORGET_AFTER_ROUNDS = 200;
+
     /** The memory of a typical entry. */
     private static final int ENTRY_BYTES = 400;
 
@@ -163,6 +165,9 @@ final class DataScenario {
         if (newcomers > 0) {
             int from = written + draws.oneOf(-burst, 10, 10, 200);
             during("join", from, from + 1, "perRound", newcomers);
+        }
+        if (survivors < agents) { // a full swarm rejects writes until then
+            at("forget", end + FORGET_AFTER_ROUNDS);
         }
     }
 
