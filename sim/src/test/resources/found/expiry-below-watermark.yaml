@@ -12,4 +12,5 @@ faults:
   - {kind: crash, from: 78, to: 79, share: 1.0, region: a4}
   - {kind: skip, at: 180, seconds: 7200}
   - {kind: sleep, from: 80, to: 2580, share: 1.0, region: a1}
+  - {kind: forget, at: 2579}
 expectations: {heldByAllLive: false, healthyWithinRounds: 1500, dataIsSafe: true}
