@@ -76,7 +76,7 @@ public final class Durability {
         }
         long bytes = 0;
         for (Entry entry : entries) {
-            bytes += entry.kind() == Kind.REFERENCE ? entry.referenceBytes() : entry.encodedLength();
+            bytes += entry.kind() == Kind.REFERENCE ? entry.referenceBytes() : entry.knownLength(); // forces no seal
         }
         return saves.confirm(agent, nowNanos, entries, 1, timeout(bytes).toNanos())
                 .thenApply(result -> requireSaved(result, outcome));

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.host.store;
 
 import static io.murmur.sidecar.host.store.StoreFile.INCARNATION;
+import static io.murmur.sidecar.host.store.StoreFile.SECRET;
 
 import io.murmur.disk.DurableFiles;
 import io.murmur.hierarchical.tree.group.ElectionStore;
@@ -41,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiskStore implements Store, Saver.Source {
     private static final String FORMAT = "murmur-store-2";
-    private static final String SECRET = "secret";
     private static final String LAST_VERSION = "lastVersion";
     private static final String WATERMARK = "watermark";
     private static final String HISTORY = "history";

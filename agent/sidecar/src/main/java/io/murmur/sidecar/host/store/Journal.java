@@ -34,7 +34,6 @@ final class Journal {
     }
 
     private final DataDirectory dataDir;
-    private final List<Change> changes = new ArrayList<>();
     private @Nullable FileChannel channel;
     private int position;
     private int length;
@@ -45,16 +44,14 @@ final class Journal {
     }
 
     /** Reads the records with an id. The first other or incomplete one ends them, because no later one was synced. */
-    void read(long id) throws IOException {
-        if (Files.notExists(dataDir.journal())) {
-            return;
+    List<Change> read(long id) throws IOException {
+        List<Change> changes = new ArrayList<>();
+        if (Files.notExists(dataDir.journal()) || Files.size(dataDir.journal()) < HEADER_BYTES) {
+            return changes;
         }
         ByteBuffer file;
         try (FileChannel earlier = open()) {
             file = ByteBuffer.allocate((int) Math.min(earlier.size(), BYTES_MAX));
-            if (file.capacity() < HEADER_BYTES) {
-                return;
-            }
             DataUtils.readFully(earlier, 0, file);
             if (startsWithRecord(file, id)) {
                 earlier.force(false); // the process may have crashed before its sync
@@ -67,6 +64,7 @@ final class Journal {
             }
             file = file.slice();
         }
+        return changes;
     }
 
     private static boolean startsWithRecord(ByteBuffer file, long id) {
@@ -114,7 +112,6 @@ final class Journal {
         }
         DataUtils.writeFully(
                 channel, position, record.putInt(0, checksum(record)).clear());
-        changes.addAll(added);
         position = end;
         length = Math.max(length, padded);
         synced = false;
@@ -132,13 +129,10 @@ final class Journal {
         }
     }
 
-    /** Returns the changes, oldest first. The next record must follow a synced commit that has them and a new id. */
-    List<Change> drain() throws IOException {
-        sync(); // H2 may commit a part of them, which only a replay completes
-        List<Change> all = List.copyOf(changes);
-        changes.clear();
+    /** Starts again at the file's start. The next record must follow a synced commit with all changes and a new id. */
+    void rewind() throws IOException {
+        sync(); // H2 may commit a part of the changes, which only a replay completes
         position = 0;
-        return all;
     }
 
     void close() {

@@ -11,6 +11,7 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.Journal.Change;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +34,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoreFile {
     static final String INCARNATION = "incarnation";
+    static final String SECRET = "secret";
 
     private static final String JOURNAL = "journal";
-    private static final byte[] REMOVED = {};
 
     // the numbers of the maps in the journal
     private static final int ENTRIES = 0;
     private static final int HOME = 1;
     private static final int FACTS = 2;
+
+    /** Added to a map's number if the replay must seal the entry. */
+    private static final int UNSEALED = 4;
 
     private static final int CACHE_MEGABYTES = 1;
     private static final int STORAGE_KEY_BYTES = Long.BYTES + Hash.BYTES;
@@ -82,10 +85,12 @@ final class StoreFile {
 
     private long syncedVersion = -1;
 
-    /** The facts of the journal's last record. */
+    /** The state of the journal's last record, or null if it has none. */
+    private @Nullable SavedState journaled;
+
     private Map<String, byte[]> journaledFacts = Map.of();
 
-    /** The state that the maps and the journal contain, or null until they have been compared with one. */
+    /** The state that the maps contain, or null until they have been compared with one. */
     private @Nullable State state;
 
     private @Nullable State home;
@@ -125,12 +130,37 @@ final class StoreFile {
         journal = new Journal(dataDir);
         try {
             if (times.containsKey(JOURNAL)) {
-                journal.read(currentJournalId());
+                replay(journal.read(currentJournalId()));
             }
-            applyJournal();
         } catch (IOException | RuntimeException e) {
             abandon();
             throw e;
+        }
+    }
+
+    private void replay(List<Change> changes) {
+        Hasher hasher = new Hasher();
+        OwnerKey owner = null;
+        for (Change change : changes) {
+            byte[] key = change.key().array();
+            byte[] value = change.value().array();
+            if (change.map() >= UNSEALED
+                    && Entry.decode(value, 0, value.length, hasher, Limits.DEFAULT)
+                            instanceof Entry.Decoding.Decoded(Entry entry)) {
+                owner = owner == null ? OwnerKey.of(facts.get(SECRET), hasher) : owner;
+                value = entry.sealed(owner.seal(entry.contentHash())).encode();
+            }
+            MVMap<byte[], byte[]> map = change.map() % UNSEALED == HOME ? homeEntries : entries;
+            if (change.map() == FACTS) {
+                facts.put(new String(key, US_ASCII), value);
+            } else if (value.length == 0) {
+                map.remove(key);
+            } else {
+                map.put(key, value);
+            }
+        }
+        if (!changes.isEmpty()) {
+            times.remove(JOURNAL);
         }
     }
 
@@ -147,26 +177,28 @@ final class StoreFile {
         if (journalId == null || state == null || home == null) {
             return false;
         }
-        Difference shared = Difference.of(state, held.state());
-        Difference own = Difference.of(home, held.home());
+        Difference shared = Difference.of(journaled == null ? state : journaled.state(), held.state());
+        Difference own = Difference.of(journaled == null ? home : journaled.home(), held.home());
         if (shared.bytes() + own.bytes() > Journal.BYTES_MAX) {
             return false;
         }
         List<Change> changes = new ArrayList<>();
-        shared.forEach((key, value) -> changes.add(new Change(ENTRIES, wrap(key), wrap(value))));
-        own.forEach((key, value) -> changes.add(new Change(HOME, wrap(key), wrap(value))));
+        shared.addTo(changes, ENTRIES);
+        own.addTo(changes, HOME);
         progress.forEach((name, value) -> {
             if (!Arrays.equals(value, journaledFacts.getOrDefault(name, facts.get(name)))) {
                 changes.add(new Change(FACTS, wrap(name.getBytes(US_ASCII)), wrap(value)));
             }
         });
-        if (!changes.isEmpty() && !journal.append(journalId, changes)) {
-            return false;
+        if (changes.isEmpty()) {
+            return true;
         }
-        state = held.state();
-        home = held.home();
-        journaledFacts = progress;
-        return true;
+        boolean fits = journal.append(journalId, changes);
+        if (fits) {
+            journaled = held;
+            journaledFacts = progress;
+        }
+        return fits;
     }
 
     void syncJournal() throws IOException {
@@ -176,30 +208,13 @@ final class StoreFile {
     /** Moves the journal's changes into the maps. Call it before any other write. */
     void applyJournal() throws IOException {
         journalId = null;
-        journaledFacts = Map.of();
-        List<Change> changes = journal.drain();
-        for (Change change : changes) {
-            if (change.map() == FACTS) {
-                facts.put(
-                        new String(change.key().array(), US_ASCII),
-                        change.value().array());
-            } else {
-                put(
-                        change.map() == HOME ? homeEntries : entries,
-                        change.key().array(),
-                        change.value().array());
-            }
-        }
-        if (!changes.isEmpty()) {
+        if (journaled != null) {
+            journal.rewind();
+            writeEntries(journaled);
+            facts.putAll(journaledFacts);
             times.remove(JOURNAL);
-        }
-    }
-
-    private static void put(MVMap<byte[], byte[]> map, byte[] key, byte[] value) {
-        if (value.length == 0) {
-            map.remove(key);
-        } else {
-            map.put(key, value);
+            journaled = null;
+            journaledFacts = Map.of();
         }
     }
 
@@ -279,10 +294,7 @@ final class StoreFile {
         Set<Hash> unused = addContents(values);
         unused.removeAll(earlier);
         Set<Hash> obsolete = restorable == discardedWritten ? Set.of() : addDiscarded(restorable);
-        write(state, held.state(), entries);
-        write(home, held.home(), homeEntries);
-        state = held.state();
-        home = held.home();
+        writeEntries(held);
         obsolete.forEach(key -> discarded.remove(key.toArray()));
         discardedWritten = restorable;
         for (Hash content : unused) {
@@ -304,11 +316,18 @@ final class StoreFile {
         return others;
     }
 
+    private void writeEntries(SavedState held) {
+        write(state, held.state(), entries);
+        write(home, held.home(), homeEntries);
+        state = held.state();
+        home = held.home();
+    }
+
     private static void write(@Nullable State before, State after, MVMap<byte[], byte[]> map) {
         if (before == null) {
             compare(after, map);
         } else {
-            Difference.of(before, after).forEach((key, value) -> put(map, key, value));
+            Difference.of(before, after).applyTo(map);
         }
     }
 
@@ -328,15 +347,30 @@ final class StoreFile {
         }
 
         long bytes() {
-            return added.stream().mapToLong(Entry::encodedLength).sum() + (long) STORAGE_KEY_BYTES * removed.size();
+            return added.stream().mapToLong(Entry::knownLength).sum() + (long) STORAGE_KEY_BYTES * removed.size();
         }
 
-        /** Passes storage keys and values in the map's order, so that each page is read and written once. */
-        void forEach(BiConsumer<byte[], byte[]> change) {
+        /** Leaves deferred seals out. Forcing them would end each batch, and every peer would verify every write. */
+        void addTo(List<Change> changes, int map) {
+            for (Entry entry : added) {
+                byte[] value = new byte[entry.knownLength()];
+                if (entry.hasDeferredSeal()) {
+                    entry.encodeUnsealed(value, 0);
+                } else {
+                    entry.encode(value, 0);
+                }
+                changes.add(new Change(
+                        map + (entry.hasDeferredSeal() ? UNSEALED : 0), wrap(storageKey(entry)), wrap(value)));
+            }
+            removed.forEach(entry -> changes.add(new Change(map, wrap(storageKey(entry)), ByteBuffer.allocate(0))));
+        }
+
+        void applyTo(MVMap<byte[], byte[]> map) {
+            // in the map's order, each page is read and written once
             added.sort(Comparator.comparingLong(Entry::version));
             removed.sort(Comparator.comparingLong(Entry::version));
-            added.forEach(entry -> change.accept(storageKey(entry), entry.encode()));
-            removed.forEach(entry -> change.accept(storageKey(entry), REMOVED));
+            added.forEach(entry -> map.put(storageKey(entry), entry.encode()));
+            removed.forEach(entry -> map.remove(storageKey(entry)));
         }
     }
 

@@ -1,8 +1,10 @@
 package io.murmur.sidecar.host.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -11,6 +13,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Campaign;
 import io.murmur.sidecar.host.store.FaultyDisk.Fault;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.h2.mvstore.MVStore;
@@ -85,6 +89,20 @@ class JournalTest {
         assertTrue(Files.size(dataDir.journal()) <= Journal.BYTES_MAX);
         assertEquals(500, last.state().size());
         assertEquals(last, reopen());
+    }
+
+    @Test
+    void aRecordDoesNotForceASealAndItsReplayAddsOne() throws IOException, CorruptException {
+        OwnerKey owner = OwnerKey.of(new byte[OwnerKey.SECRET_BYTES], hasher);
+        Entry entry = Entry.put(new Origin(5, owner.id(), Scope.SWARM), new byte[] {1}, new byte[0], hasher);
+        StoreFile file = open();
+        file.facts.put("secret", owner.secret());
+        commit(file, read(file));
+        assertTrue(append(file, new Save(State.of(List.of(entry.sealedLater(() -> fail("forced")))), "unsealed")));
+        file.abandon();
+
+        Entry restored = Objects.requireNonNull(reopen().state().get(entry.key()));
+        assertArrayEquals(entry.sealed(owner.seal(entry.contentHash())).encode(), restored.encode());
     }
 
     private Save large() {
