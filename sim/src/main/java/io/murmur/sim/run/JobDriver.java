@@ -52,6 +52,8 @@ final class JobDriver {
         @Nullable
         Hash share;
 
+        boolean addedInPartition;
+
         /** The lasting agents that had that share when the addition was acknowledged; null until then. */
         @Nullable
         List<Integer> holders;
@@ -140,6 +142,7 @@ final class JobDriver {
         State before = agent.state();
         AddOutcome outcome = values.add(agent, swarm.nowNanos(), JobPlan.COUNTER, 1, "task");
         if (outcome instanceof AddOutcome.Added) {
+            job.addedInPartition = swarm.isPartitioned();
             values.flush(agent, swarm.nowNanos());
             before.trie().forEachMissing(agent.state().trie(), written -> job.share = written.key());
         }

@@ -83,10 +83,10 @@ final class JobRemains {
         return FactNames.of(entry) != null;
     }
 
-    /** A job may also have written the sum of other jobs' shares, which outlasts it. */
+    /** A job may also have written the sum of other jobs' shares. A share from a partition must wait for its end. */
     private boolean isShare(Entry entry) {
         JobDriver.Job job = jobs.find(entry.owner());
-        return job != null && entry.key().equals(job.share) && !hasSoleSurvivor();
+        return job != null && entry.key().equals(job.share) && !job.addedInPartition && !hasSoleSurvivor();
     }
 
     /** An agent that has lost all its peers cannot know what it has missed, so it folds nothing until it has another. */
