@@ -128,6 +128,7 @@ final class Disks {
     }
 
     /** The checkpointed state: the full disks, the stale ones and the last saves. */
+    @SuppressWarnings("ArrayRecordComponent") // only written and read
     record Content(
             Map<Integer, Saved> full,
             Map<Integer, Saved> stale,

@@ -111,8 +111,10 @@ final class JobDriver {
         Hash share = job.share;
         if (share != null && job.holders == null && removals.hasConfirmedAddition(job.index)) {
             job.holders = IntStream.range(0, swarm.lasting())
-                    .filter(index -> swarm.agent(index) instanceof Agent peer
-                            && peer.state().get(share) != null)
+                    .filter(index -> {
+                        Agent peer = swarm.agent(index);
+                        return peer != null && peer.state().get(share) != null;
+                    })
                     .boxed()
                     .toList();
         }

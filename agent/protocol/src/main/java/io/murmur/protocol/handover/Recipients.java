@@ -107,10 +107,12 @@ final class Recipients {
         if (!local.self().ephemeral() || scope == Scope.AGENT) {
             return false;
         }
-        return local.lifecycle() == Lifecycle.JOINING
-                || (scope == Scope.GROUP && gossip.extension().formsGroups()
-                        ? local.roster().any(member -> !member.ephemeral() && !member.isGone())
-                        : gossip.sync().reliesOnLasting());
+        if (local.lifecycle() == Lifecycle.JOINING) {
+            return true;
+        }
+        return scope == Scope.GROUP && gossip.extension().formsGroups()
+                ? local.roster().any(member -> !member.ephemeral() && !member.isGone())
+                : gossip.sync().reliesOnLasting();
     }
 
     /** Updates the peers beyond the roster. A leaving agent keeps those that it knew before. */

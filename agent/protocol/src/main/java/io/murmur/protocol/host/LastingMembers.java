@@ -13,10 +13,10 @@ public final class LastingMembers {
     /** Returns whether an agent is known to be lasting: as a member of the roster, or as the leader of another group. */
     public static boolean contains(AgentContext local, Extension extension, long id) {
         Member member = local.roster().find(id);
-        return member != null && member.status().live()
-                ? !member.ephemeral()
-                : (member != null && member.isAbsent())
-                        || extension.lastingLeaders().anyMatch(leader -> leader == id);
+        if (member != null && member.status().live()) {
+            return !member.ephemeral();
+        }
+        return (member != null && member.isAbsent()) || extension.lastingLeaders().anyMatch(leader -> leader == id);
     }
 
     /** Returns the number of live lasting members of the roster, other than this agent. */

@@ -80,7 +80,7 @@ class JobsDecideNothingTest {
         swarm.run(20 * SECOND);
         assertFalse(hasReportedSkew(swarm, servers));
         for (int index = 0; index < swarm.size(); index++) {
-            assertEquals(swarm.nowNanos() / MILLI, swarm.agent(index).wallMillis(), 2_000.0);
+            assertEquals(swarm.nowNanos() / 1e6, (double) swarm.agent(index).wallMillis(), 2_000.0);
             assertNotNull(RejoinTest.read(swarm, index, "session"));
             assertNotNull(RejoinTest.read(swarm, index, "result"));
         }
@@ -125,7 +125,7 @@ class JobsDecideNothingTest {
         swarm.act(1, agent -> agent.leave(swarm.nowNanos()));
         swarm.run(20 * SECOND);
 
-        assertEquals(swarm.nowNanos() / MILLI, swarm.agent(0).wallMillis(), 10_000.0);
+        assertEquals(swarm.nowNanos() / 1e6, (double) swarm.agent(0).wallMillis(), 10_000.0);
     }
 
     /** The first job is too small for the tombstones, and the second is nearly full of them. */

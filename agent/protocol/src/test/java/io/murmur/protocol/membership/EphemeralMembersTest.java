@@ -40,11 +40,6 @@ class EphemeralMembersTest {
         return job;
     }
 
-    private Member self(int index) {
-        return Objects.requireNonNull(
-                swarm.agent(index).roster().find(Swarm.member(index).id()));
-    }
-
     @Property(tries = 200)
     void aRefutationOverridesAnyClaimAndKeepsTheKind(
             @ForAll boolean ephemeral, @ForAll @LongRange(max = 1 << 23) long high, @ForAll boolean last) {

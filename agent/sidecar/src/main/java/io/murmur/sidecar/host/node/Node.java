@@ -386,8 +386,8 @@ public final class Node implements AutoCloseable {
      * {@code wanted} or the timeout passes.
      */
     public CompletableFuture<Integer> awaitCopies(Entry entry, int wanted, long timeoutNanos) {
-        return execute((agent, now) -> host.saves.confirm(agent, now, List.of(entry), wanted, timeoutNanos))
-                .thenCompose(result -> result.thenApply(Confirmed::copies));
+        return await((agent, now) -> host.saves.confirm(agent, now, List.of(entry), wanted, timeoutNanos))
+                .thenApply(Confirmed::copies);
     }
 
     /**
@@ -549,11 +549,16 @@ public final class Node implements AutoCloseable {
         if (!durability.waits()) {
             return CompletableFuture.completedFuture(true);
         }
-        return execute((agent, now) -> {
-                    var _ = MergingValues.of(agent).flush(agent, now);
-                    return durability.acknowledgeAll(agent, now);
-                })
-                .thenCompose(saved -> saved);
+        return await((agent, now) -> {
+            var _ = MergingValues.of(agent).flush(agent, now);
+            return durability.acknowledgeAll(agent, now);
+        });
+    }
+
+    /** Runs a command that starts a wait, and completes when that ends. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the nested future is the result
+    private <T> CompletableFuture<T> await(BiFunction<Agent, Long, CompletableFuture<T>> command) {
+        return execute(command).thenCompose(result -> result);
     }
 
     private void onLoop(Runnable task, CompletableFuture<?> result) {

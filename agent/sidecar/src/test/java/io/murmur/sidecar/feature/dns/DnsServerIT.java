@@ -43,7 +43,6 @@ class DnsServerIT {
     private static final int AAAA = 28;
     private static final int SRV = 33;
     private static final int AXFR = 252;
-    private static final int SERVFAIL = 2;
     private static final int REFUSED = 5;
     private static final int NXDOMAIN = 3;
 

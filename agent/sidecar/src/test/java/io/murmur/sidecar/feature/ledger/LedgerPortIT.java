@@ -38,10 +38,11 @@ class LedgerPortIT {
         SwarmFile.AUTHORITY.replace(trusted, root.publicKey());
         Delegation delegation = new Authority(root, InstantSource.system(), new SecureRandom())
                 .delegate(issuer.publicKey(), "blue", Duration.ofDays(1), Duration.ofDays(1));
-        String settings = "{security: {envelopeMin: 3, admission: passport, authority: '%s', passport: '%s'},"
-                + " store: {dataDir: '%s'}}";
+        String settings = """
+                {security: {envelopeMin: 3, admission: passport, authority: '%s', passport: '%s'},
+                 store: {dataDir: '%s'}}""".formatted(trusted, folder.resolve("passport"), folder);
         PassportAdmission admission = new PassportAdmission(
-                TestSwarm.parse(settings.formatted(trusted, folder.resolve("passport"), folder))
+                TestSwarm.parse(settings)
                         .security(),
                 new EphemeralStore(0),
                 new Troubles(),
