@@ -170,7 +170,7 @@ class HostileOtherGroupTest {
                 fromOutsider(Scope.SWARM, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])))
                         .withRoot(before.root(Scope.SWARM, rig.hasher()))
                         .withWatermark(watermark));
-        assertEquals(before.collect(watermark), rig.agent().state());
+        assertEquals(before, rig.agent().state()); // its members are dead, and the sender may be a job
         assertNotNull(rig.agent().state().get(old.key()));
     }
 }
