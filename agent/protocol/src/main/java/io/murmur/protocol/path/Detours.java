@@ -30,8 +30,11 @@ final class Detours {
     /** The failed tests in a row after which a detour is given up. Every second one changes the third agent. */
     private static final int MISSES_MAX = 8;
 
-    /** A working detour is tested in one tick of this many, and only after a use, because a large swarm has many. */
+    /** A working detour is tested in one tick of this many. */
     private static final int CALM_TICKS = 4;
+
+    /** A large swarm has many detours. Unused ones are tested only for this long after a change of the roster. */
+    private static final int CHANGED_TICKS = 60;
 
     private static final int UNUSED_TICKS_MAX = 240;
 
@@ -40,6 +43,8 @@ final class Detours {
     private final SequencedMap<Address, Silence> silent = new LinkedHashMap<>(2);
     private final Map<Address, Detour> detours = new LinkedHashMap<>(2);
     private boolean scheduled;
+    private long rosterDigest;
+    private int changedTicks;
 
     private static final class Silence {
         int datagrams;
@@ -173,8 +178,10 @@ final class Detours {
                 .removeIf(detour -> relayed
                         || detour.misses >= MISSES_MAX
                         || detour.unusedTicks++ >= (detour.stage == Stage.TAKEN ? UNUSED_TICKS_MAX : 2 * MISSES_MAX));
+        changedTicks = rosterDigest == local.roster().digest() ? Math.max(0, changedTicks - 1) : CHANGED_TICKS;
+        rosterDigest = local.roster().digest();
         detours.forEach((peer, detour) -> {
-            boolean due = detour.unusedTicks <= CALM_TICKS && ++detour.ticks % CALM_TICKS == 0;
+            boolean due = (changedTicks > 0 || detour.unusedTicks <= CALM_TICKS) && ++detour.ticks % CALM_TICKS == 0;
             if (detour.stage == Stage.TRIAL
                     || (detour.stage == Stage.TAKEN && (detour.misses > 0 || detour.directHits > 0 || due))) {
                 test(peer, detour);
