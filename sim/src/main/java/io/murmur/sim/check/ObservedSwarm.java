@@ -73,6 +73,9 @@ public interface ObservedSwarm {
     /** Returns a number that grows whenever an agent restarts with an empty or outdated disk. */
     int diskLosses(int agent);
 
+    /** Returns how often that was an empty one. */
+    int diskErasures(int agent);
+
     /** Returns whether every running agent has a running seed. */
     boolean seedsRun();
 

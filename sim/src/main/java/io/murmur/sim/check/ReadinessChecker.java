@@ -60,7 +60,7 @@ public final class ReadinessChecker implements Checker {
         if (isFirst) {
             processes = new Object[view.capacity()];
             synchronisedDisks = new int[view.capacity()];
-            Arrays.setAll(synchronisedDisks, agent -> view.process(agent) == null ? -1 : view.diskLosses(agent));
+            Arrays.setAll(synchronisedDisks, agent -> view.process(agent) == null ? -1 : view.diskErasures(agent));
         }
         List<@Nullable State> before = Arrays.asList(readyStates);
         readyStates = new State[processes.length];
@@ -68,7 +68,7 @@ public final class ReadinessChecker implements Checker {
         view.inspect(agent -> {
             readyStates[agent] = view.isReady(agent) ? view.state(agent) : null;
             if (view.running(agent) && view.isSynchronised(agent)) {
-                synchronisedDisks[agent] = view.diskLosses(agent);
+                synchronisedDisks[agent] = view.diskErasures(agent);
             }
         });
         for (int agent = 0; agent < processes.length; agent++) {
@@ -97,7 +97,7 @@ public final class ReadinessChecker implements Checker {
         if (!view.isReady(each.agent)) {
             if (view.answers(each.agent)
                     && !view.isSynchronised(each.agent)
-                    && synchronisedDisks[each.agent] != view.diskLosses(each.agent)) {
+                    && synchronisedDisks[each.agent] != view.diskErasures(each.agent)) {
                 List<State> ready =
                         each.before.stream().filter(Objects::nonNull).toList();
                 requireKeys(view, each, state, ready, " is new, and answers without ");

@@ -87,6 +87,11 @@ public class SwarmView implements ObservedSwarm {
     }
 
     @Override
+    public int diskErasures(int agent) {
+        return swarm.diskErasures(agent);
+    }
+
+    @Override
     public int diskLosses(int agent) {
         return swarm.diskLosses(agent);
     }

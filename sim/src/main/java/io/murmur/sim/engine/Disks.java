@@ -41,6 +41,9 @@ final class Disks {
     /** How often each agent has restarted with less than it had when it stopped. */
     private final Map<Integer, Integer> losses = new HashMap<>();
 
+    /** How often that was with an empty disk. */
+    private final Map<Integer, Integer> erasures = new HashMap<>();
+
     /** Each agent's last save. Empty unless saves are tracked. */
     private @Nullable Entries[] last = new Entries[0];
 
@@ -132,17 +135,18 @@ final class Disks {
     record Content(
             Map<Integer, Saved> full,
             Map<Integer, Saved> stale,
-            Map<Integer, Integer> losses,
+            Map<Integer, Integer> losses, Map<Integer, Integer> erasures,
             @Nullable Entries[] last) {}
 
     Content content() {
-        return new Content(full, stale, losses, last);
+        return new Content(full, stale, losses, erasures, last);
     }
 
     void restore(Content content) {
         full.putAll(content.full);
         stale.putAll(content.stale);
         losses.putAll(content.losses);
+        erasures.putAll(content.erasures);
         last = content.last;
     }
 
@@ -211,7 +215,12 @@ final class Disks {
     /** Replaces a stopped agent's disk. A full one stays full. */
     void replace(int index, Saved empty) {
         full.replace(index, empty);
+        erasures.merge(index, 1, Integer::sum);
         losses.merge(index, 1, Integer::sum);
+    }
+
+    int erasures(int index) {
+        return erasures.isEmpty() ? 0 : erasures.getOrDefault(index, 0);
     }
 
     int losses(int index) {

@@ -428,6 +428,11 @@ public final class Swarm implements AutoCloseable {
         return starter.disks().losses(index);
     }
 
+    /** Returns how often an agent has restarted with an empty disk. */
+    public int diskErasures(int index) {
+        return starter.disks().erasures(index);
+    }
+
     /** Delivers a datagram that no agent sent. With pair keys it fails authentication instead. */
     public void inject(int index, int allegedSender, byte[] bytes) {
         Address from = population.currentAddress(allegedSender);

@@ -100,6 +100,11 @@ final class FakeSwarm implements ObservedSwarm {
     }
 
     @Override
+    public int diskErasures(int agent) {
+        return diskLosses(agent);
+    }
+
+    @Override
     public int diskLosses(int agent) {
         return diskLosses[agent];
     }
