@@ -135,7 +135,8 @@ final class Disks {
     record Content(
             Map<Integer, Saved> full,
             Map<Integer, Saved> stale,
-            Map<Integer, Integer> losses, Map<Integer, Integer> erasures,
+            Map<Integer, Integer> losses,
+            Map<Integer, Integer> erasures,
             @Nullable Entries[] last) {}
 
     Content content() {

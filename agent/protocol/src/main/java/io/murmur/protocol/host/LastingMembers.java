@@ -16,7 +16,8 @@ public final class LastingMembers {
         if (member != null && member.status().live()) {
             return !member.ephemeral();
         }
-        return (member != null && member.isAbsent()) || extension.lastingLeaders().anyMatch(leader -> leader == id);
+        return (member != null && member.isAbsent())
+                || extension.lastingLeaders().anyMatch(leader -> leader == id);
     }
 
     /** Returns the number of live lasting members of the roster, other than this agent. */

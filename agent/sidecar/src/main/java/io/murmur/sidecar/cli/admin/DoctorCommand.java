@@ -78,9 +78,7 @@ public final class DoctorCommand extends ApiCommand {
         if (voters != null) {
             (voters.lost() ? findings : notes).add(voters.line());
         }
-        if (file != null) {
-            findings.addAll(new MachineCheck(file, running).findings());
-        }
+        findings.addAll(file == null ? List.of() : new MachineCheck(file, running).findings());
         AdmissionCheck admission = swarm == null ? null : AdmissionCheck.of(agent(), swarm.health());
         String exposure = admission == null ? null : admission.exposure();
         if (exposure != null) {

@@ -133,6 +133,7 @@ class TracedRoutesIT {
             "POST /v1/epoch/support",
             "POST /v1/post-quantum/attestation",
             "POST /v1/revocations",
+            "POST /v1/authority/deletions",
             "POST /v1/authority/plans",
             "POST /v1/authority/passports",
             "POST /v1/delegations",
