@@ -16,6 +16,9 @@ import java.util.Objects;
 
 /** Records why agents may have removed values since the last check. States alone do not show that. */
 public final class Removals {
+    /** The number of a confirmation whose writes another check follows. */
+    public static final long UNAUDITED = Long.MAX_VALUE;
+
     // guarded by this
     private final Map<Integer, List<Entry>> tombstones = new HashMap<>();
     private final Map<Integer, List<Entry>> saved = new HashMap<>();
@@ -69,7 +72,7 @@ public final class Removals {
     private synchronized void confirm(long write) {
         if (write < 0) {
             additions.set((int) ~write);
-        } else {
+        } else if (write != UNAUDITED) {
             confirmed.add(write);
         }
     }

@@ -100,6 +100,10 @@ final class WorkloadDriver {
             if (writer >= 0 && !merging.change(writer, randomBits)) {
                 rejections++;
             }
+            if (writer >= 0 && awaitsSaves) {
+                swarm.command(
+                        writer, agent -> agent.confirmations(swarm.nowNanos()).confirmAll(Removals.UNAUDITED));
+            }
         }
         boolean hasOpinions = workload.opinions() != Opinions.NONE;
         if (hasOpinions) {
