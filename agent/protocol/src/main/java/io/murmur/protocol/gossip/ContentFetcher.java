@@ -45,9 +45,6 @@ public final class ContentFetcher {
      */
     private static final int HOLD_INTERVALS = 10;
 
-    /** An agent whose own fetches of a value have failed this often in a row does not fetch it for others. */
-    private static final int FAILURES_MAX = 8;
-
     private static final int TICKS_PER_INTERVAL = 4;
     /** Sent in place of a part that has yet to arrive. It is too short to be taken for one. */
     private static final Bytes PLACEHOLDER = Bytes.of(new byte[1]);
@@ -226,8 +223,7 @@ public final class ContentFetcher {
             return false;
         }
         Purpose purpose = reply.reach() == Scope.GROUP ? Purpose.SHARE : Purpose.RELAY;
-        // Otherwise each retry for a value that nobody has would start a search at every agent that it asks.
-        boolean mayStart = reference.failures < FAILURES_MAX && hasElapsed(reference.failedNanos, HOLD_INTERVALS);
+        boolean mayStart = index.mayRelay(reference) && hasElapsed(reference.failedNanos, HOLD_INTERVALS);
         boolean started = (find(request.content()) != null || mayStart) && start(entry, purpose);
         ContentFetch fetch = started ? find(request.content()) : null;
         if (fetch == null || fetch.assembly.total() != length) {

@@ -46,6 +46,8 @@ public final class ContentIndex {
     private static final int REVIEWS_PER_SAMPLE = 16;
     /** After this many failures, a value is unavailable. */
     private static final int FAILURES_MIN = 2;
+    /** After this many, the agent does not fetch it for others, even while it retries. */
+    private static final int FAILURES_MAX = 8;
     /** Readiness stops waiting once no awaited value has made progress for this long. */
     private static final long STALL_NANOS = 5 * SECOND;
 
@@ -59,6 +61,7 @@ public final class ContentIndex {
 
     private final Gossip gossip;
     private final AgentContext local;
+    private final long startNanos;
     private final Map<Hash, Reference> references = new LinkedHashMap<>();
 
     private final SequencedSet<Reference> queued = new LinkedHashSet<>();
@@ -67,7 +70,7 @@ public final class ContentIndex {
     private final SequencedSet<Reference> unfit = new LinkedHashSet<>();
     /** The failed values whose retry is due. */
     private final ArrayDeque<Reference> due = new ArrayDeque<>(0);
-    /** The missing values that readiness waits for: those whose entries arrived before the agent was synchronised. */
+    /** The missing values that readiness waits for. */
     private final SequencedSet<Reference> awaited = new LinkedHashSet<>();
 
     private MissingValues missing = MissingValues.NONE;
@@ -90,7 +93,8 @@ public final class ContentIndex {
     ContentIndex(Gossip gossip) {
         this.gossip = gossip;
         this.local = gossip.local();
-        this.recheckedNanos = local.nowNanos();
+        this.startNanos = local.nowNanos();
+        this.recheckedNanos = startNanos;
     }
 
     /** Handles a reference that another agent has passed on. */
@@ -163,7 +167,9 @@ public final class ContentIndex {
         evictedNanos = Long.MIN_VALUE;
         if (isEager(entry) && !isStored(reference)) {
             enqueue(reference);
-            if (!gossip.sync().isSynchronised()) {
+            // The first peers may have lacked older entries. Newer ones could keep the agent unready for ever.
+            long startMillis = local.wallMillis() - (local.nowNanos() - startNanos) / 1_000_000;
+            if (!gossip.sync().isSynchronised() || (isAwaiting() && Version.millis(entry.version()) < startMillis)) {
                 awaited.add(reference);
                 progressNanos = local.nowNanos();
             }
@@ -437,6 +443,11 @@ public final class ContentIndex {
 
     private void resumeRetries() {
         retryingNanos = local.nowNanos() + RETRYING_NANOS;
+    }
+
+    /** Returns whether to fetch a value for a peer. If nobody has it, each retry would start a search at every agent. */
+    boolean mayRelay(Reference reference) {
+        return reference.failures < (local.nowNanos() < retryingNanos ? FAILURES_MAX : FAILURES_MIN);
     }
 
     private void scheduleRetries() {
