@@ -3,7 +3,7 @@ security: {roll: swarm.roll, seals: single}
 transport: {sockets: epoll}
 api: {bodyMax: 2MiB, writeWait: 2s, drain: 2s, watchHistory: 1024, watchersMax: 128, heartbeat: 1s,
   hosts: [murmur.internal], health: "127.0.0.1:7949", socketMode: "0600", audit: audit.jsonl, auditSize: 4KiB,
-  auditFiles: 2}
+  auditFiles: 2, users: [nobody]}
 dns: {bind: "127.0.0.1:7953", ttl: 2s}
 ledger: {advertise: 127.0.0.1}
 services:
