@@ -460,6 +460,8 @@ public final class Synchronisation {
             agreed(peer, sentMillis);
         } else if (!isReturning() && isInSync()) {
             share(sentMillis);
+        } else if (returning != null && needsWitness()) {
+            requestHistory(returning, peer, false);
         }
     }
 
@@ -487,7 +489,7 @@ public final class Synchronisation {
             share(millis);
         } else {
             shareTogether(returning, millis);
-            requestHistory(returning, peer);
+            requestHistory(returning, peer, true);
         }
         agreedNanos = local.nowNanos();
         if (local.self().ephemeral()
@@ -534,7 +536,7 @@ public final class Synchronisation {
         }
     }
 
-    private void requestHistory(Returning away, long peer) {
+    private void requestHistory(Returning away, long peer, boolean matched) {
         Member member = local.roster().find(peer);
         long intervalNanos = synchronised ? SECOND : timing.hotIntervalNanos();
         boolean due = local.nowNanos() - away.requestedNanos >= local.memberTimeoutNanos(intervalNanos);
@@ -544,7 +546,7 @@ public final class Synchronisation {
         }
         // The peer that matches first in every round may never have a history, so a retry skips some.
         if (member != null && due && (away.requested == 0 || local.random().nextInt(2) == 0)) {
-            away.requested = peer;
+            away.requested = matched ? peer : 0;
             away.requestedNanos = local.nowNanos();
             local.send(member.address(), new Message.Fetch(History.CONTENT, 0));
         }
@@ -575,6 +577,11 @@ public final class Synchronisation {
 
     /** Handles a peer's history, and returns whether it was accepted. That requires a recent match with that peer. */
     public boolean onHistory(History theirs, long peer) {
+        if (needsWitness()
+                && theirs.endOfPeriodAt(earlier.endMillis()) >= Math.max(sinceMillis, earlier.endMillis())
+                && LastingMembers.decides(local, extension, peer)) {
+            report(earlier.endMillis() <= sinceMillis + 1);
+        }
         Returning away = returning;
         if (away == null
                 || away.requested != peer
@@ -597,6 +604,15 @@ public final class Synchronisation {
             report(stoppedMillis > 0 && gapAfter(stoppedMillis) == Long.MAX_VALUE);
         }
         return true;
+    }
+
+    /**
+     * Returns whether the agent must learn without a match what happened while it was stopped. Until it has, peers keep
+     * their tombstones for the members that it awaits, and those tombstones may be what it has no room for.
+     */
+    private boolean needsWitness() {
+        AwaitedMembers awaited = AwaitedMembers.orNull(local);
+        return isIncomplete() && awaited != null && awaited.downtime() == Downtime.UNKNOWN;
     }
 
     /** Reports whether the peers' history covers the time for which this agent was stopped. */
@@ -650,6 +666,9 @@ public final class Synchronisation {
         synchronised |= !away.hadPeers;
         // Incomplete agents serve no history. If all are incomplete, only this timeout lets them recover.
         if (isIncomplete()) {
+            if (now - away.sinceNanos >= PROBATION_NANOS) {
+                report(false);
+            }
             if (now - missingNanos >= STALL_NANOS && (isInSync() || isAlone())) {
                 recover(away);
             }
