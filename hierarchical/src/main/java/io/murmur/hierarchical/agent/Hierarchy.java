@@ -535,6 +535,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     }
 
     @Override
+    public boolean isOnlyGroup() {
+        return groups.isOnlyGroup();
+    }
+
+    @Override
     public LongStream lastingLeaders() {
         return tree().lastingLeaders();
     }

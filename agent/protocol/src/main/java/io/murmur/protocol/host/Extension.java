@@ -183,6 +183,11 @@ public interface Extension {
         return false;
     }
 
+    /** Returns whether the agent knows that there are none, and were none. One that is new or cut off may just see none. */
+    default boolean isOnlyGroup() {
+        return !hasOtherGroups();
+    }
+
     /** Returns this protocol's knowledge of other groups. Must always return the same object. */
     default TreeLinks links() {
         return TreeLinks.NONE;

@@ -302,7 +302,7 @@ public final class Synchronisation {
     /** Returns whether this agent is ephemeral, and its writes are safe only at agents that are not. */
     public boolean reliesOnLasting() {
         return local.self().ephemeral()
-                && (metLasting || extension.hasOtherGroups() || local.roster().any(member -> !member.ephemeral()));
+                && (metLasting || !extension.isOnlyGroup() || local.roster().any(member -> !member.ephemeral()));
     }
 
     /** Returns whether the next exchange should be with a lasting member. An ephemeral peer may lack the state too. */

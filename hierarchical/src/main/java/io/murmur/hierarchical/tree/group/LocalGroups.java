@@ -279,6 +279,7 @@ public final class LocalGroups extends TreeKnowledge {
      * that the agent's claim in its next group overrides stale claims from this one.
      */
     public void leave() {
+        onLeavingGroup();
         absences().former().onLeaving();
         leaveUnits(1);
         Arrays.asList(memberships).forEach(this::remember);

@@ -30,6 +30,9 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     /** Whether the agent has entered a group or dropped its units, and has not heard of the swarm's leader since. */
     private boolean unconfirmed;
 
+    /** Whether an earlier tree had other groups, or the agent left it before it could tell. */
+    private boolean hadOtherGroups;
+
     private KnownTree tree;
     private final boolean preformed;
 
@@ -76,6 +79,7 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
             assert IntStream.range(0, next.chain().size())
                             .allMatch(level -> next.chain().get(level).level() == level)
                     : "the chain skips a level";
+            hadOtherGroups |= tree.top() > 0;
             rememberUnits(next);
             LostGroupResolver.onChange((LocalGroups) this, tree, next);
             tree = interner.intern(next);
@@ -162,6 +166,16 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     /** Returns whether there may be units above the agent's group that it has yet to learn of. */
     public boolean mayBeDetached() {
         return unconfirmed && tree.top() == 0 && swarmTerm.group() != local.group();
+    }
+
+    /** Returns whether the agent knows that its group is the only one, and always was. */
+    public boolean isOnlyGroup() {
+        return !hadOtherGroups && tree.top() == 0 && !mayBeDetached();
+    }
+
+    /** Must be called before the agent leaves its group. */
+    void onLeavingGroup() {
+        hadOtherGroups = !isOnlyGroup();
     }
 
     /** Records that this agent reaches the top's leader. */
