@@ -242,12 +242,14 @@ public final class AwaitedMembers {
         int dead = 0;
         // on a saturated machine a member may have yet to start, or to complete a greeting
         boolean patient = local.patienceNanos() > 0;
-        // Without probes, only a whole roster shows that the witnesses have forgotten a member.
-        boolean unproven = probe == null && downtime == Downtime.WITNESSED && !matched;
+        // Without probes, only a whole roster shows that the witnesses have forgotten a member. A match covers only
+        // the live members. The dead arrive a few with each ping, so the more there are, the longer they take.
+        int provenAfter = matched ? ATTEMPTS + local.roster().dead() : INTERVALS_MAX;
+        int attempts = probe == null && downtime == Downtime.WITNESSED ? provenAfter : ATTEMPTS;
         matched = false;
         for (Wait wait : List.copyOf(waits.values())) {
             Member known = local.roster().find(wait.member.id());
-            boolean silent = wait.silent >= ATTEMPTS && !(unproven && wait.restored);
+            boolean silent = wait.silent >= (wait.restored ? attempts : ATTEMPTS);
             boolean expired = wait.member.status() == Status.DEAD || silent || wait.intervals >= INTERVALS_MAX;
             if (known != null && (known.status() != Status.LEFT || known.overrides(wait.member))) {
                 remove(known.id());
