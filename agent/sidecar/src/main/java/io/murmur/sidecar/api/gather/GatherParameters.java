@@ -9,6 +9,8 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters of routes that answer for the whole swarm. {@link GatherRequest#of} reads the first two. */
 public final class GatherParameters {
@@ -31,6 +33,8 @@ public final class GatherParameters {
     public static final Parameter AFTER = Parameter.AFTER;
 
     private static final int ID_DIGITS = 16;
+    private static final Duration RETRIES = Duration.ofSeconds(3);
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
     private GatherParameters() {}
 
@@ -38,11 +42,34 @@ public final class GatherParameters {
         return request.choice(PARTIAL).equals("true");
     }
 
-    /** Refuses a partial sum or count, which looks like a whole one, unless the request accepts it. */
-    public static void refusePart(ApiRequest request, String explanation) throws ApiException {
-        if (!acceptsPart(request)) {
-            throw new ApiException(
-                    ProblemKind.PARTIAL, explanation + ". To accept a part, pass partial=true or --partial");
+    /** Reads a sum or count. */
+    public interface Total<T> {
+        T read() throws ApiException;
+    }
+
+    /**
+     * Refuses a partial sum or count, which looks like a whole one, unless the request accepts it. It first tries again,
+     * because a tree is partial for a moment after each change, also after a lone agent's start.
+     *
+     * @param whyPartial returns null for a whole one
+     */
+    public static <T> T requireWhole(ApiRequest request, Total<T> total, Function<T, @Nullable String> whyPartial)
+            throws ApiException {
+        long deadlineNanos = System.nanoTime() + RETRIES.toNanos();
+        while (true) {
+            T figures = total.read();
+            String why = whyPartial.apply(figures);
+            if (why == null || acceptsPart(request)) {
+                return figures;
+            }
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                throw new ApiException(ProblemKind.PARTIAL, why + ". To accept a part, pass partial=true or --partial");
+            }
+            try {
+                Thread.sleep(PAUSE);
+            } catch (InterruptedException e) {
+                throw ApiException.interrupted();
+            }
         }
     }
 

@@ -157,15 +157,16 @@ public final class AggregateRoutes implements Feature {
 
     private ApiResponse get(ApiRequest request) throws ApiException {
         boolean proof = request.choice(PROOF).equals("true") || request.text(AGENT) != null;
-        AggregateDocument aggregate = requests.measure(
+        GatherParameters.Total<AggregateDocument> total = () -> requests.measure(
                 proof ? AggregateOperation.PROVE : AggregateOperation.READ,
                 () -> read(request, proof),
                 document -> Objects.requireNonNull(document.coverage()).partial());
+        return ApiResponse.json(200, GatherParameters.requireWhole(request, total, AggregateRoutes::whyPartial));
+    }
+
+    private static @Nullable String whyPartial(AggregateDocument aggregate) {
         CoverageDocument coverage = Objects.requireNonNull(aggregate.coverage());
-        if (coverage.partial()) {
-            GatherParameters.refusePart(request, coverage.explanation());
-        }
-        return ApiResponse.json(200, aggregate);
+        return coverage.partial() ? coverage.explanation() : null;
     }
 
     private AggregateDocument read(ApiRequest request, boolean proof) throws ApiException {

@@ -34,6 +34,7 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The routes for the swarm's size, network, patterns and leaders. */
 public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements Feature {
@@ -53,7 +54,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
 
     private List<Route> countRoutes() {
         return List.of(
-                Route.get("/v1/count", request -> respond(request, counts.count()))
+                Route.get("/v1/count", request -> respond(request, counts::count))
                         .summary("Counts the agents in the swarm.")
                         .parameters(GatherParameters.PARTIAL)
                         .responds(CountDocument.class)
@@ -61,7 +62,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
                 Route.get(
                                 "/v1/count/{key}",
                                 request -> respond(
-                                        request, counts.count(keys.forRead(request), GatherRequest.of(request))))
+                                        request, () -> counts.count(keys.forRead(request), GatherRequest.of(request))))
                         .readsState()
                         .summary("Counts the agents in the swarm, and those that have an entry.")
                         .parameters(WRITERS, GatherParameters.WITHIN, GatherParameters.PARTIAL)
@@ -69,15 +70,17 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
                         .problems(KEY_SIZE, NOT_FOUND, PARTIAL, UNCOUNTED, BUSY, NOT_RUNNING));
     }
 
-    private static ApiResponse respond(ApiRequest request, CountDocument count) throws ApiException {
+    private static ApiResponse respond(ApiRequest request, GatherParameters.Total<CountDocument> count)
+            throws ApiException {
+        return ApiResponse.json(200, GatherParameters.requireWhole(request, count, SwarmRoutes::whyPartial));
+    }
+
+    private static @Nullable String whyPartial(CountDocument count) {
         CoverageDocument coverage = count.coverage();
         if (coverage != null && coverage.partial()) {
-            GatherParameters.refusePart(request, coverage.explanation());
-        } else if (count.partial()) {
-            GatherParameters.refusePart(
-                    request, "the count of " + count.live() + " may lack agents; `murmur doctor` says why");
+            return coverage.explanation();
         }
-        return ApiResponse.json(200, count);
+        return count.partial() ? "the count of " + count.live() + " may lack agents; `murmur doctor` says why" : null;
     }
 
     private List<Route> observationRoutes() {
