@@ -113,6 +113,12 @@ public final class ClockSkew {
 
     /** Records the wall-clock timestamp of a member's datagram. */
     public void onTimestamp(Extension extension, long member, Address source, long millis) {
+        if (timestamps.size == 1
+                && local.self().ephemeral()
+                && !LastingMembers.contains(local, extension, timestamps.members[0])
+                && LastingMembers.contains(local, extension, member)) {
+            timestamps.remove(0); // that seed may be a job too
+        }
         // The first to respond is a seed. A job that it sends to a group of jobs may hear from no other lasting member.
         boolean first = timestamps.size == 0 && local.self().ephemeral();
         boolean joining = local.lifecycle() == Lifecycle.JOINING;

@@ -28,14 +28,17 @@ public final class LastingMembers {
                 - (roster.isLive(local.id()) && !local.self().ephemeral() ? 1 : 0);
     }
 
-    /** Returns whether this agent is lasting, or has ever known one. Otherwise ephemeral members decide among themselves. */
+    /**
+     * Returns whether this agent is lasting, has ever known one, or may have one in another group. Otherwise ephemeral
+     * members decide among themselves.
+     */
     public static boolean exist(AgentContext local, Extension extension) {
         Roster roster = local.roster();
         local.knowsLasting = local.knowsLasting
                 || !local.self().ephemeral()
                 || roster.live() + roster.dead() > roster.ephemeral()
                 || extension.lastingLeaders().findAny().isPresent();
-        return local.knowsLasting;
+        return local.knowsLasting || !extension.isOnlyGroup();
     }
 
     /** Returns whether an agent's word counts. */
