@@ -2,14 +2,17 @@ package io.murmur.hierarchical.tree.spread;
 
 import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
 
+import io.murmur.protocol.flow.Allowances;
+import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the swarm's write rate. Every agent receives every update, so each can detect by itself whether updates are
- * streaming, and whether the relays can carry more. Both estimates are leaky buckets, stored as the time at which they
+ * streaming, and whether the relays can carry more. The estimates are leaky buckets, stored as the time at which they
  * are empty.
  */
 final class UpdateRate {
@@ -19,7 +22,7 @@ final class UpdateRate {
     private static final int MEMORY_INTERVALS = 3;
     /** The relays' estimated backlog at which writes are rejected, in intervals. */
     private static final int BACKLOG_INTERVALS = 3;
-    /** Quiet writers are rejected too once the relays are saturated for this many. Noisy ones have stopped long before. */
+    /** Quiet writers are rejected too once they alone have saturated the relays for this many. */
     private static final int SATURATED_INTERVALS = 15;
     /** An agent counts as behind for this many intervals after an overdue update, in which a probe compares roots. */
     private static final int BEHIND_INTERVALS = 10;
@@ -32,10 +35,14 @@ final class UpdateRate {
     private final AgentContext local;
     private long updatesUntilNanos = Long.MIN_VALUE;
     private long backlogUntilNanos = Long.MIN_VALUE;
+    private long quietBacklogUntilNanos = Long.MIN_VALUE;
     private long unsaturatedNanos;
     private long behindUntilNanos = Long.MIN_VALUE;
     private long arrivalNanos = Long.MIN_VALUE;
     private long catchingUpUntilNanos = Long.MIN_VALUE;
+
+    /** The lanes of all writers. Null until the relays are saturated, and again once they have caught up. */
+    private @Nullable Allowances lanes;
 
     UpdateRate(AgentContext local) {
         this.local = local;
@@ -46,13 +53,29 @@ final class UpdateRate {
      *
      * @param relayedBytes how many bytes of entries the busiest relay sends for it
      */
-    void record(long relayedBytes) {
+    void record(Entry entry, long relayedBytes) {
         SendBudget budget = local.limiter().budget();
         long interval = budget.intervalNanos();
         updatesUntilNanos = filled(updatesUntilNanos, interval / SINGLE_MAX, (1 + MEMORY_INTERVALS) * interval);
         long sendingNanos = (long) (WIRE_FACTOR * relayedBytes / budget.payloadBytesMax() * interval);
-        unsaturatedNanos = isSaturated() ? unsaturatedNanos : local.nowNanos();
+        if (backlogUntilNanos <= local.nowNanos()) {
+            lanes = null;
+        } else if (lanes == null && isSaturated()) {
+            lanes = new Allowances();
+        }
         backlogUntilNanos = filled(backlogUntilNanos, sendingNanos, 2 * BACKLOG_INTERVALS * interval);
+        if (lanes == null || chargeIsQuiet(lanes, entry)) {
+            unsaturatedNanos = saturates(quietBacklogUntilNanos) ? unsaturatedNanos : local.nowNanos();
+            quietBacklogUntilNanos = filled(quietBacklogUntilNanos, sendingNanos, 2 * BACKLOG_INTERVALS * interval);
+        }
+    }
+
+    /** Charges an entry to its writer's lane. Returns whether that lane was quiet. */
+    private boolean chargeIsQuiet(Allowances all, Entry entry) {
+        int lane = (31 * Long.hashCode(entry.owner()) + Lane.of(entry.keyBytes(), 1)) & Integer.MAX_VALUE;
+        boolean quiet = all.isQuiet(lane, local.nowNanos());
+        all.charge(lane, 1, false, local.nowNanos());
+        return quiet;
     }
 
     private long filled(long untilNanos, long addedNanos, long maxNanos) {
@@ -98,12 +121,17 @@ final class UpdateRate {
 
     /** Returns whether the relays are sending as much as their bandwidth allows. */
     boolean isSaturated() {
-        return backlogUntilNanos > local.nowNanos() + BACKLOG_INTERVALS * intervalNanos();
+        return saturates(backlogUntilNanos);
     }
 
-    /** Returns whether the relays stay saturated although all noisy writers have stopped. */
+    private boolean saturates(long untilNanos) {
+        return untilNanos > local.nowNanos() + BACKLOG_INTERVALS * intervalNanos();
+    }
+
+    /** Returns whether quiet lanes alone keep the relays saturated. A noisy writer goes on if its estimate is lower. */
     boolean isOverloaded() {
-        return isSaturated() && local.nowNanos() - unsaturatedNanos > SATURATED_INTERVALS * intervalNanos();
+        return saturates(quietBacklogUntilNanos)
+                && local.nowNanos() - unsaturatedNanos > SATURATED_INTERVALS * intervalNanos();
     }
 
     /** Returns whether all estimates have run out, so that a new instance would behave alike. */

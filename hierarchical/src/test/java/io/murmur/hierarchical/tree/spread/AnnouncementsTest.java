@@ -79,7 +79,7 @@ class AnnouncementsTest {
             for (int i = 0; i < 10; i++) {
                 Entry entry = stage.hold(stage.entry(interval + "-" + i, 0));
                 intervals.put(entry.key().prefix(), interval);
-                stage.rate.record(0);
+                stage.rate.record(stage.entry("stream", 1), 0);
                 announcements.add(entry, 1);
             }
             if (interval == 14) {

@@ -194,7 +194,7 @@ class MulticastTest {
 
     private void stream() {
         for (int i = 0; i < 32; i++) {
-            stage.rate.record(0);
+            stage.rate.record(stage.entry("stream", 1), 0);
         }
     }
 

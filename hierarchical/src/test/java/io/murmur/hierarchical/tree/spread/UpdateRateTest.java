@@ -11,8 +11,12 @@ class UpdateRateTest {
     private final UpdateRate rate = stage.rate;
 
     private void write(int perSecond, long relayedBytes) {
+        write(perSecond, relayedBytes, 1);
+    }
+
+    private void write(int perSecond, long relayedBytes, int lanes) {
         for (int i = 0; i < 3 * perSecond; i++) {
-            rate.record(relayedBytes);
+            rate.record(stage.entry(i % lanes + "/key", 1), relayedBytes);
             pass(Swarm.SECOND / perSecond);
         }
     }
@@ -41,6 +45,17 @@ class UpdateRateTest {
         assertTrue(rate.isSaturated());
         pass(3 * MulticastFixture.INTERVAL_NANOS);
         assertFalse(rate.isSaturated());
+    }
+
+    @Test
+    void quietWritesAreRejectedOnlyIfTheyAloneAreTooMany() {
+        write(100, 20_000, 1);
+        write(100, 20_000, 1);
+        assertTrue(rate.isSaturated());
+        assertFalse(rate.isOverloaded());
+        write(100, 20_000, 50);
+        write(100, 20_000, 50);
+        assertTrue(rate.isOverloaded());
     }
 
     @Test
