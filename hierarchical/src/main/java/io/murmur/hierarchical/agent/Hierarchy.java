@@ -452,6 +452,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     }
 
     @Override
+    public void onDeathDisputed() {
+        groups.absences().former().onDisputed();
+    }
+
+    @Override
     public void afterInput() {
         if (groups.highest() >= groups.tree().top()) {
             new KnownTerm(local, groups).observeElection(); // before any view can show that term

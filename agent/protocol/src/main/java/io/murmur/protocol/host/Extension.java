@@ -67,6 +67,9 @@ public interface Extension {
     /** Called when the roster gains a dead member that it did not list before. */
     default void onDeadInherited() {}
 
+    /** Called when a peer has reached a member that this agent lists as dead, and cannot reach itself. */
+    default void onDeathDisputed() {}
+
     /** Called for every datagram before the agent handles it. Returns true if nothing in it is left to handle. */
     default boolean intercepts(DatagramReader datagram, Endpoint from) {
         return false;

@@ -309,6 +309,7 @@ public final class Prober {
         } else if (probe.request != null) {
             remove(probe);
             respond(probe, probe.request, false);
+            membership.onRequestFailed(probe.request, probe.target);
         } else if (!probe.retried && (probe.check == null || !probe.check.direct)) {
             probe.retried = true;
             ping(probe, local.roster().find(probe.targetId));

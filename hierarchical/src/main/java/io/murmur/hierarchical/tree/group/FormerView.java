@@ -52,7 +52,7 @@ public final class FormerView {
     private boolean accounting;
     private boolean restarted;
 
-    /** The report intervals since it listed any after a restart, up to {@link #RECHECKS_MAX}, or 0. */
+    /** The report intervals since it listed any after a restart, or a peer disputed one, up to {@link #RECHECKS_MAX}, or 0. */
     private int sinceListed;
 
     private enum Cause {
@@ -134,6 +134,11 @@ public final class FormerView {
      */
     public void onInherited() {
         unreported = SEARCH_INTERVALS + local.roster().dead() / VERIFIED;
+    }
+
+    /** Starts to look for the dead members. The leader does not, if it has never listed them. */
+    public void onDisputed() {
+        sinceListed = Math.max(1, sinceListed);
     }
 
     /** Runs once per report interval. */
