@@ -113,7 +113,7 @@ public final class DecisionDocuments {
      * @param backMillis when it regains its vote, in milliseconds since the Unix epoch; absent if it has its vote, or
      *     if only the authority can restore it
      * @param revoked whether the authority has revoked its passport
-     * @param reachable whether it is a live member; absent if it was not found while some groups did not respond
+     * @param reachable whether it is a live member; absent if it is suspected, or was not found while some groups did not respond
      * @param scores one for each factor; absent unless the weight rule has factors
      */
     public record VoterDocument(

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.voting;
 
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
@@ -43,6 +44,9 @@ public final class QuorumTrouble {
      * @param whole whether the search covered the swarm. In a tree, a member that is dead here may be alive elsewhere
      */
     static @Nullable Boolean reachable(@Nullable Member member, boolean whole) {
+        if (member != null && member.status() == Status.SUSPECT) {
+            return null; // it may have just died, which would leave an appointment without a quorum
+        }
         boolean live = member != null && member.status().live();
         return (live || whole) ? live : null;
     }
