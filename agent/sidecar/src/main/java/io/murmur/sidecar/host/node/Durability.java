@@ -100,7 +100,7 @@ public final class Durability {
             case DEADLINE -> "the transfer to a lasting peer has not finished";
         };
         String disk = config.ephemeral() ? "" : saves.failure() + ", and ";
-        throw new NotPersistedException("The write may still take effect, but is not saved: " + disk + peers);
+        throw new NotPersistedException(disk + peers + ". The write may still take effect");
     }
 
     /**

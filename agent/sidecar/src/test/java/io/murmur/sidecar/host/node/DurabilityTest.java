@@ -103,12 +103,10 @@ class DurabilityTest {
         FaultyDisk.inject(Fault.FULL);
 
         assertEquals(
-                "The write may still take effect, but is not saved: this agent's disk fails (No space left on device),"
-                        + " and no lasting peer can take it",
+                "this agent's disk fails (No space left on device),"
+                        + " and no lasting peer can take it. The write may still take effect",
                 failure(server));
-        assertEquals(
-                "The write may still take effect, but is not saved: the lasting peers have no room, or cannot save",
-                failure(job));
+        assertEquals("the lasting peers have no room, or cannot save. The write may still take effect", failure(job));
         server.close();
         assertTrue(server.hasLostWrites());
     }
