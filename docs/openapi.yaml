@@ -10980,7 +10980,7 @@ components:
           description: whether the authority has revoked its passport
         reachable:
           type: boolean
-          description: whether it is a live member; absent if it is suspected, or was not found while some groups did not respond
+          description: "whether it is a live member; absent if it is suspected, or was not found while some groups did not respond"
         scores:
           type: array
           items:
