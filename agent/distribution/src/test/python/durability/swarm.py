@@ -113,6 +113,8 @@ class Swarm:
         return host
 
     def fill_disks(self, names: Sequence[str]) -> None:
+        if names and self.history.tree:
+            self.invitation("--ephemeral")  # an issuer with a full disk can create no token
         for name, host in self.hosts.items():
             if name in names:
                 host.process.filled = min(host.process.filled, self.now())
