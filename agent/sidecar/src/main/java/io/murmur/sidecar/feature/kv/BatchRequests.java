@@ -134,6 +134,9 @@ final class BatchRequests {
                     ProblemKind.INCOMPLETE,
                     "this agent deleted the matching keys that it had, but others may remain; repeat this at an agent that is ready");
         }
+        if (!more) {
+            AgentCalls.await(node.synced()); // an earlier attempt may have left unsaved deletions
+        }
         return ApiResponse.json(200, new DeletedDocument(visible(found.subList(0, done), view), more));
     }
 

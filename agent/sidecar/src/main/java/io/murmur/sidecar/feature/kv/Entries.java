@@ -183,6 +183,9 @@ public final class Entries {
             if (condition.equals(Condition.NONE) && eraseEnded(view, key, scope)) {
                 throw new ApiException(Problem.notFound("the key had ended; its stored value is now deleted"));
             }
+            if (view.find(scope, keyHash(key, scope)) == null) {
+                AgentCalls.await(node.synced()); // this may be the retry of an unsaved deletion
+            }
             get(view, key, scope);
         }
         AgentCalls.requireAdmitted(node);

@@ -14,12 +14,14 @@ import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.sidecar.host.store.Store;
+import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +64,22 @@ public final class Durability {
                 && (config.ephemeral() || !config.store().dataDir().isEmpty());
     }
 
-    /** Completes with a write's outcome once that may be acknowledged. Runs on the event loop, right after the write. */
-    <T> CompletableFuture<T> acknowledge(T outcome, Agent agent, long nowNanos) {
+    /**
+     * Runs a write on the event loop, and completes with its outcome once that may be acknowledged. One that changes
+     * nothing may be the retry of an unsaved one, so it waits for all earlier writes.
+     */
+    <T> CompletableFuture<T> write(BiFunction<Agent, Long, T> command, Agent agent, long nowNanos) {
+        T outcome;
+        try {
+            outcome = command.apply(agent, nowNanos);
+        } catch (Condition.Unmet unmet) {
+            return acknowledgeAll(agent, nowNanos).thenCompose(_ -> CompletableFuture.failedFuture(unmet));
+        }
+        if (outcome instanceof ChangeOutcome.Absent
+                || (outcome instanceof ChangeOutcome.Written change
+                        && change.entries().isEmpty())) {
+            return acknowledgeAll(agent, nowNanos).thenApply(_ -> outcome);
+        }
         List<Entry> entries = switch (outcome) {
             case Outcome.Written(Entry entry) -> List.of(entry);
             case BatchOutcome.Written(List<Entry> written) -> written;

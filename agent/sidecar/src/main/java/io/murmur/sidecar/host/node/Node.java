@@ -529,8 +529,7 @@ public final class Node implements AutoCloseable {
         }
         CompletableFuture<CompletableFuture<T>> applied = new CompletableFuture<>();
         BiFunction<Agent, Long, T> bound = host.traces().bind(command);
-        NettyHost.Command<CompletableFuture<T>> write =
-                (agent, now) -> durability.acknowledge(bound.apply(agent, now), agent, now);
+        NettyHost.Command<CompletableFuture<T>> write = (agent, now) -> durability.write(bound, agent, now);
         int lane = Lane.of(key, entries);
         onLoop(() -> host.write(lane, WriteWindow.units(entries, bytes), write, applied), applied);
         return applied.thenCompose(acknowledged -> {
