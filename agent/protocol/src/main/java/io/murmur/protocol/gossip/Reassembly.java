@@ -85,7 +85,7 @@ final class Reassembly {
     }
 
     private void openWindow() {
-        windowEnd = (int) Math.min((long) received + windows * WINDOW * PART_BYTES, bytes.length);
+        windowEnd = (int) Math.min(received + (long) windows * WINDOW * PART_BYTES, bytes.length);
     }
 
     /** Doubles the windows to request next, up to a maximum, and returns where they end. A timeout goes back to one. */

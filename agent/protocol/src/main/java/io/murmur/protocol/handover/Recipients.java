@@ -110,7 +110,8 @@ final class Recipients {
         if (local.lifecycle() == Lifecycle.JOINING) {
             return true;
         }
-        return scope == Scope.GROUP && gossip.extension().formsGroups()
+        boolean staysInGroup = scope == Scope.GROUP && gossip.extension().formsGroups();
+        return staysInGroup
                 ? local.roster().any(member -> !member.ephemeral() && !member.isGone())
                 : gossip.sync().reliesOnLasting();
     }

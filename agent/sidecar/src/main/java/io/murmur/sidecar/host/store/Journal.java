@@ -102,8 +102,10 @@ final class Journal {
         ByteBuffer record = ByteBuffer.allocate(padded - position);
         record.putInt(0).putLong(id).putInt(bytes);
         for (Change change : added) {
-            record.put((byte) change.map).put((byte) change.key.capacity()).put(change.key.array());
-            record.putInt(change.value.capacity()).put(change.value.array());
+            record.put((byte) change.map)
+                    .put((byte) change.key.capacity())
+                    .put(change.key.duplicate().clear());
+            record.putInt(change.value.capacity()).put(change.value.duplicate().clear());
         }
         if (channel == null) {
             DataDirectory.touch(dataDir.journal());

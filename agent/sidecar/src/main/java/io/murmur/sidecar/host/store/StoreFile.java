@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -147,7 +148,7 @@ final class StoreFile {
             if (change.map() >= UNSEALED
                     && Entry.decode(value, 0, value.length, hasher, Limits.DEFAULT)
                             instanceof Entry.Decoding.Decoded(Entry entry)) {
-                owner = owner == null ? OwnerKey.of(facts.get(SECRET), hasher) : owner;
+                owner = owner == null ? OwnerKey.of(Objects.requireNonNull(facts.get(SECRET)), hasher) : owner;
                 value = entry.sealed(owner.seal(entry.contentHash())).encode();
             }
             MVMap<byte[], byte[]> map = change.map() % UNSEALED == HOME ? homeEntries : entries;

@@ -105,7 +105,8 @@ class SnapshotTest {
             assertFalse(reaches(bob, lasting));
         }
 
-        assertTrue(reaches(bob, lasting) || reaches(bob, lasting));
+        boolean atOnce = reaches(bob, lasting);
+        assertTrue(atOnce || reaches(bob, lasting));
     }
 
     @Test
@@ -190,7 +191,8 @@ class SnapshotTest {
         }
         wire.pass(Wire.SECOND);
 
-        assertTrue(reaches(bob) && reaches(bob));
+        assertTrue(reaches(bob));
+        assertTrue(reaches(bob));
         assertEquals(2, sessionsWith(bob));
     }
 
