@@ -26,6 +26,9 @@ final class Journal {
     /** The checksum of all that follows, the id, and the length of the record. */
     private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES;
 
+    /** Set in a record's length if all earlier records were synced when it was written. */
+    private static final int FOLLOWS_SYNC = 1 << 31;
+
     /** Sets a key of one of the file's maps, or removes it if the value is empty. */
     record Change(int map, ByteBuffer key, ByteBuffer value) {
         int length() {
@@ -43,7 +46,7 @@ final class Journal {
         this.dataDir = dataDir;
     }
 
-    /** Reads the records with an id. The first other or incomplete one ends them, because no later one was synced. */
+    /** Reads the records with an id, up to the first other or incomplete one. */
     List<Change> read(long id) throws IOException {
         List<Change> changes = new ArrayList<>();
         if (Files.notExists(dataDir.journal()) || Files.size(dataDir.journal()) < HEADER_BYTES) {
@@ -64,7 +67,20 @@ final class Journal {
             }
             file = file.slice();
         }
+        requireNoneSynced(file, id);
         return changes;
+    }
+
+    /** A power cut can tear only what was not synced. Anything else has lost writes that were acknowledged. */
+    private static void requireNoneSynced(ByteBuffer rest, long id) throws IOException {
+        for (int at = 1; at + HEADER_BYTES <= rest.limit(); at++) {
+            if (rest.getLong(at + Integer.BYTES) == id
+                    && (rest.getInt(at + Integer.BYTES + Long.BYTES) & FOLLOWS_SYNC) != 0
+                    && startsWithRecord(rest.slice(at, rest.limit() - at), id)) {
+                throw new IOException("agent.journal is damaged. Move it away to start without the last second of"
+                        + " writes before the crash, which other members may have");
+            }
+        }
     }
 
     private static boolean startsWithRecord(ByteBuffer file, long id) {
@@ -76,7 +92,7 @@ final class Journal {
     }
 
     private static int recordLength(ByteBuffer record) {
-        return record.getInt(Integer.BYTES + Long.BYTES);
+        return record.getInt(Integer.BYTES + Long.BYTES) & ~FOLLOWS_SYNC;
     }
 
     private static int checksum(ByteBuffer record) {
@@ -100,7 +116,7 @@ final class Journal {
         }
         int padded = end <= length ? end : Math.ceilDiv(end, GROWTH_BYTES) * GROWTH_BYTES;
         ByteBuffer record = ByteBuffer.allocate(padded - position);
-        record.putInt(0).putLong(id).putInt(bytes);
+        record.putInt(0).putLong(id).putInt(synced ? bytes | FOLLOWS_SYNC : bytes);
         for (Change change : added) {
             record.put((byte) change.map)
                     .put((byte) change.key.capacity())

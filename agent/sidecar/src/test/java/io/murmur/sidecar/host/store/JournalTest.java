@@ -3,6 +3,7 @@ package io.murmur.sidecar.host.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -103,6 +104,27 @@ class JournalTest {
 
         Entry restored = Objects.requireNonNull(reopen().state().get(entry.key()));
         assertArrayEquals(entry.sealed(owner.seal(entry.contentHash())).encode(), restored.encode());
+    }
+
+    @Test
+    void aChangedByteInASyncedRecordIsReported() throws IOException, CorruptException {
+        StoreFile file = open();
+        Save save = read(file);
+        commit(file, save);
+        for (int i = 0; i < 3; i++) {
+            save = new Save(save.state(), "save " + i);
+            assertTrue(append(file, save));
+            file.syncJournal();
+        }
+        file.abandon();
+        byte[] intact = Files.readAllBytes(dataDir.journal());
+
+        for (int at = 0; at < 60; at++) {
+            byte[] damaged = intact.clone();
+            damaged[at] ^= 1;
+            Files.write(dataDir.journal(), damaged);
+            assertTrue(assertThrows(IOException.class, this::open).toString().contains("agent.journal is damaged"));
+        }
     }
 
     private Save large() {
