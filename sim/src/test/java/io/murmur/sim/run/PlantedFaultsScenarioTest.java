@@ -210,7 +210,7 @@ class PlantedFaultsScenarioTest {
         }
 
         @Override
-        public int diskLosses(int agent) {
+        public int diskErasures(int agent) {
             return restarts(agent) && plant == Plant.ANSWERS_TOO_SOON ? 1 : 0;
         }
     }
