@@ -30,7 +30,7 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     /** Whether the agent has entered a group or dropped its units, and has not heard of the swarm's leader since. */
     private boolean unconfirmed;
 
-    /** Whether an earlier tree had other groups, or the agent left it before it could tell. */
+    /** Whether an earlier tree had other groups, or the agent left it before it knew that. */
     private boolean hadOtherGroups;
 
     private KnownTree tree;
