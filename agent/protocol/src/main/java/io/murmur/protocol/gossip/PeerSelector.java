@@ -29,6 +29,17 @@ final class PeerSelector {
                 into[chosen++] = member;
             }
         }
+        // A rumour that goes to every peer is not forwarded, so a peer that the draws have missed would need a repair.
+        for (int slot = 0;
+                count >= local.peers()
+                        && chosen < local.peers()
+                        && slot < local.roster().slots();
+                slot++) {
+            Member member = local.roster().at(slot);
+            if (member != null && local.isPeer(member) && !contains(into, chosen, member)) {
+                into[chosen++] = member;
+            }
+        }
         return chosen;
     }
 

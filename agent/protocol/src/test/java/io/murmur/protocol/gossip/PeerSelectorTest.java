@@ -93,8 +93,11 @@ class PeerSelectorTest {
     }
 
     @Test
-    void selectsEveryPeerOfASmallSwarm() {
-        chosen(null, 5, 500, 5);
+    void selectsEveryPeerOfASmallSwarmHoweverSlow() {
+        for (long peer = 0; peer < 12; peer++) {
+            contacts.onResponse(peer, (peer + 1) * 300_000);
+        }
+        chosen(contacts, 12, 2_000, 12);
     }
 
     /** Otherwise the slowest peers would never be contacted, and the gossip graph could split. */
