@@ -48,6 +48,9 @@ final class Multicast {
     /** The jobs of one sender for an entry and level: this agent's own, and one that failed over to it. */
     private static final int JOBS_PER_SENDER = 2;
 
+    /** The intervals that the writes of one input may take to send. */
+    private static final int BURST_INTERVALS = 2;
+
     private final AgentContext local;
     private final SpreadSettings settings;
     private final Supplier<KnownTree> tree;
@@ -92,7 +95,18 @@ final class Multicast {
 
     /** Returns whether there is capacity for more entries. */
     boolean ready() {
-        return queue == null || !queue.isCongested();
+        return (queue == null || !queue.isCongested()) && !hasBurst();
+    }
+
+    /**
+     * Returns whether the writes of this input could overflow the queue, which only a slow repair would make up for. In
+     * a tree of several groups, the {@link UpdateRate} stops them before.
+     */
+    private boolean hasBurst() {
+        return written != null
+                && tree.get().top() == 0
+                && written.bytes() * Math.min(settings.fanout(), local.peers())
+                        >= (long) BURST_INTERVALS * local.limiter().budget().payloadBytesMax();
     }
 
     /** Multicasts an entry that this agent wrote. */

@@ -15,12 +15,14 @@ final class OwnWrites {
     private static final int SEALED_TOGETHER = 16;
 
     private List<Load> waiting = new ArrayList<>(1);
+    private long bytes;
     private long dueNanos = Long.MAX_VALUE;
     private long lastNanos = Long.MIN_VALUE / 2;
 
     /** @param streaming whether the swarm's updates are streaming */
     void add(Load load, boolean streaming, long nowNanos) {
         waiting.add(load);
+        bytes += load.entry().knownLength();
         boolean waits = streaming && nowNanos - lastNanos < 2 * WAIT_NANOS && waiting.size() < SEALED_TOGETHER;
         dueNanos = Math.min(dueNanos, waits ? nowNanos + WAIT_NANOS : nowNanos);
         lastNanos = nowNanos;
@@ -31,9 +33,14 @@ final class OwnWrites {
         return dueNanos;
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     List<Load> removeAll() {
         List<Load> all = waiting;
         waiting = new ArrayList<>(1);
+        bytes = 0;
         dueNanos = Long.MAX_VALUE;
         return all;
     }
