@@ -64,7 +64,7 @@ public final class LeaderDirectory {
      * Rewrites the descriptor of a group that this agent leads, if it has changed. For a unit, also lists the child
      * group that this agent leads.
      */
-    public void describe(LocalGroup membership) {
+    public void describe(LocalGroup membership, Summaries summaries) {
         List<Contact> nodes = nodes(membership);
         Descriptor known = groups.tree().unit(membership.level());
         long term = membership.election().term();
@@ -91,7 +91,7 @@ public final class LeaderDirectory {
             Descriptor below = groups.tree().unit(membership.level() - 1);
             LocalGroup led = groups.at(membership.level() - 1);
             if (below != null) {
-                list(membership.level(), below, led == null ? 0 : led.replaced());
+                list(membership.level(), below, led == null ? 0 : led.replaced(), summaries);
             }
         }
     }
@@ -201,7 +201,7 @@ public final class LeaderDirectory {
      *
      * @param replaced the dissolved group that this one succeeds, or 0
      */
-    void list(int level, Descriptor group, long replaced) {
+    void list(int level, Descriptor group, long replaced, Summaries summaries) {
         Directory directory = groups.tree().directory(level);
         if (directory == null) {
             return;
@@ -214,7 +214,8 @@ public final class LeaderDirectory {
             groups.tree(groups.tree().with(directory.with(groups.intern(group))));
             local.observe(new TreeEvent.Listed(level, group.group(), held == null));
         }
-        if (replaced != 0) {
+        // A group names its predecessor for good. If that restarts and elects a leader, both must stay listed.
+        if (replaced != 0 && (held == null || !summaries.isReporting(level, replaced))) {
             remove(level, replaced);
         }
     }

@@ -329,7 +329,7 @@ public final class Reports {
         Summary clamped = report.summary().clampedTo(local.wallMillis());
         summaries().reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
         if (self != null) {
-            directories().leaderDirectory().list(report.level(), self, checks.replaced(report, from));
+            directories().leaderDirectory().list(report.level(), self, checks.replaced(report, from), summaries());
         }
     }
 

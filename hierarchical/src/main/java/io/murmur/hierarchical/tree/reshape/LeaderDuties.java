@@ -64,7 +64,7 @@ public final class LeaderDuties {
     public void lead(LocalGroup membership) {
         assert membership.leads() : "a follower maintains its group";
         int level = membership.level();
-        leaderDirectory.describe(membership);
+        leaderDirectory.describe(membership, summaries);
         if (level > 0) {
             expireSilentGroups(level);
             expireSibling(membership);

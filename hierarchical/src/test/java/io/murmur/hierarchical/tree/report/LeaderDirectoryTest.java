@@ -76,7 +76,8 @@ class LeaderDirectoryTest {
         groups.enter(GROUP, bench.local.roster(), split, kept.configuration());
         groups.enterUnit(1, 61, 0, kept.configuration());
 
-        sync.leaderDirectory().describe(Objects.requireNonNull(groups.at(1)));
+        sync.leaderDirectory()
+                .describe(Objects.requireNonNull(groups.at(1)), new Summaries(bench.local, groups, SETTINGS));
 
         assertEquals(
                 List.of(Directory.of(61, 1, List.of(group(GROUP, 0, 0))).digest()),
