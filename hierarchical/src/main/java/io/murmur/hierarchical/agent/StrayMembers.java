@@ -11,6 +11,9 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -62,7 +65,7 @@ final class StrayMembers {
                 || (own.leads() && local.random().nextDouble() * Math.max(GROUP_INTERVALS, intervals) < 1);
     }
 
-    /** Marks those as left that were found in a later incarnation. Returns false while the search is running. */
+    /** Marks those as left that were found. Returns false while the search is running. */
     boolean finish() {
         Gathered<Page<MemberQuery.Row>> result = pending.result();
         if (result == null) {
@@ -70,11 +73,16 @@ final class StrayMembers {
         }
         for (MemberQuery.Row row : result.answer().rows()) {
             Member known = local.roster().find(row.member().id());
-            if (known != null
-                    && known.status() == Status.DEAD
-                    && row.group() != local.group()
-                    && row.member().overrides(known)) {
+            if (known == null || known.status() != Status.DEAD || row.group() == local.group()) {
+                continue;
+            }
+            if (row.member().overrides(known)) {
                 local.claim(known.with(Status.LEFT));
+            } else {
+                // Either the row is stale, or the member could not save its incarnation. Only its response shows which.
+                DatagramWriter datagram = local.open(row.member().address(), Scope.SWARM);
+                datagram.write(new Message.Ping(0, known.id()));
+                local.send(row.member().address(), datagram);
             }
         }
         return true;
