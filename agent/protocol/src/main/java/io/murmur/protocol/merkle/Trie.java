@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +150,15 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
      * after, of which one may be null. Skips only the subtrees that are shared.
      */
     public void forEachChange(Trie<L> later, BiConsumer<@Nullable L, @Nullable L> action) {
-        changes(top, later.top, 0, action);
+        allChanges(later, (before, after) -> {
+            action.accept(before, after);
+            return true;
+        });
+    }
+
+    /** Likewise tests the changes, up to the first that fails. */
+    public boolean allChanges(Trie<L> later, BiPredicate<@Nullable L, @Nullable L> test) {
+        return changes(top, later.top, 0, test);
     }
 
     /** Returns a lazy iterator over the leaves in key order. */
@@ -294,23 +303,22 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
     }
 
     @SuppressWarnings("ReferenceEquality") // shared subtrees are the common case
-    private void changes(
-            @Nullable Node before, @Nullable Node after, int depth, BiConsumer<@Nullable L, @Nullable L> action) {
+    private boolean changes(
+            @Nullable Node before, @Nullable Node after, int depth, BiPredicate<@Nullable L, @Nullable L> test) {
         if (before == after) {
-            return;
+            return true;
         }
         if (before instanceof Leaf one && after instanceof Leaf two && one.key().equals(two.key())) {
-            if (!one.hash().equals(two.hash())) {
-                action.accept(leaf(one), leaf(two));
-            }
-        } else if (before == null) {
-            walk(after, added -> action.accept(null, added));
-        } else if (after == null) {
-            walk(before, removed -> action.accept(removed, null));
-        } else {
-            changes(left(before, depth), left(after, depth), depth + 1, action);
-            changes(right(before, depth), right(after, depth), depth + 1, action);
+            return one.hash().equals(two.hash()) || test.test(leaf(one), leaf(two));
         }
+        if (before == null && after instanceof Leaf added) {
+            return test.test(null, leaf(added));
+        }
+        if (after == null && before instanceof Leaf removed) {
+            return test.test(leaf(removed), null);
+        }
+        return changes(left(before, depth), left(after, depth), depth + 1, test)
+                && changes(right(before, depth), right(after, depth), depth + 1, test);
     }
 
     private static boolean knownEqual(@Nullable Node mine, @Nullable Node theirs) {

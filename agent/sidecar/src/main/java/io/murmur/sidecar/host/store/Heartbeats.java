@@ -51,18 +51,18 @@ final class Heartbeats {
         }
         Set<Hash> renewed = new HashSet<>();
         Set<Hash> extended = new HashSet<>();
-        boolean[] other = new boolean[1];
-        before.trie().forEachChange(after.trie(), (old, next) -> {
-            if (other[0] || old == null || next == null || old.isTombstone() || next.isTombstone()) {
-                other[0] = true;
-            } else if (ExpiryRecord.is(next)) {
-                extended.add(ExpiryRecord.position(next));
-            } else {
-                other[0] = !isRenewal(old, next);
-                renewed.add(next.key());
+        boolean all = before.trie().allChanges(after.trie(), (old, next) -> {
+            if (old == null || next == null || old.isTombstone() || next.isTombstone()) {
+                return false;
             }
+            if (ExpiryRecord.is(next)) {
+                extended.add(ExpiryRecord.position(next));
+                return true;
+            }
+            renewed.add(next.key());
+            return isRenewal(old, next);
         });
-        return !other[0] && renewed.equals(extended);
+        return all && renewed.equals(extended);
     }
 
     private static boolean isRenewal(Entry old, Entry next) {
