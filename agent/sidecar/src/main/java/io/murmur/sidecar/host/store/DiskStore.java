@@ -382,6 +382,7 @@ public final class DiskStore implements Store, Saver.Source {
     private void await(long millis) {
         boolean healthy = !saver.isFailing();
         CompletableFuture<Void> saved = saver.saved();
+        saver.save(); // no other writer can come while the event loop waits
         try {
             saved.get(healthy ? millis : 0, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
