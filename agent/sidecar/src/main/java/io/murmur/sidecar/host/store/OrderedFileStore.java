@@ -3,7 +3,9 @@ package io.murmur.sidecar.host.store;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.zip.CRC32C;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.SFChunk;
 import org.h2.mvstore.SingleFileStore;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * H2's file, with commits that are atomic in a power cut.
  *
  * <p>A commit writes one <i>chunk</i> into free space. H2 alone recovers by searching for the newest chunk, which fails
- * if the disk has reordered writes: chunks have no checksum, and may overwrite what the last synced version needs.
+ * if the disk has reordered writes: H2 checks only a chunk's ends, and may overwrite what the last synced version needs.
  * Here the header decides, as in shadow paging:
  *
  * <ol>
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Opening reads that version, and ignores later chunks.
  * </ol>
  *
+ * <p>A chunk's footer also gets a checksum of the chunk, so that a damaged value is never served. H2 skips it.
+ *
  * <p>The disk must honour syncs, and write each sector of 512 bytes entirely or not at all. The format is H2's. {@code
  * StorePowerCutTest} guards this class, also against changes in H2.
  */
@@ -30,7 +34,9 @@ final class OrderedFileStore extends SingleFileStore {
     static final int VERSIONS_KEPT = 5;
 
     private static final int BLOCK_BYTES = 4_096;
+    private static final int FOOTER_BYTES = 128;
     private static final String CHECKSUM = ",fletcher:";
+    private static final String CHUNK_CHECKSUM = ",crc:";
 
     /**
      * Marks a header that names the last commit: 1 in a closed file, and 0 in an open one. H2 rewrites such a header at
@@ -46,6 +52,8 @@ final class OrderedFileStore extends SingleFileStore {
     @Override
     protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer bytes) {
         if (position != 0) {
+            int padding = bytes.limit() - FOOTER_BYTES + footer(bytes).indexOf(' ');
+            bytes.put(padding, chunkChecksum(bytes).getBytes(ISO_8859_1));
             super.writeFully(chunk, position, bytes);
             return;
         }
@@ -85,7 +93,27 @@ final class OrderedFileStore extends SingleFileStore {
             registerDeadChunk(chunk);
         } else {
             existingChunk(chunk.block, chunk.id);
+            verify(readFully(chunk, chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES));
         }
+    }
+
+    /** The chunks of earlier releases have no checksum. */
+    private static void verify(ByteBuffer chunk) {
+        if (footer(chunk).contains(CHUNK_CHECKSUM) && !footer(chunk).contains(chunkChecksum(chunk))) {
+            throw DataUtils.newMVStoreException(DataUtils.ERROR_FILE_CORRUPT, "a checksum is wrong");
+        }
+    }
+
+    private static String footer(ByteBuffer chunk) {
+        return ISO_8859_1
+                .decode(chunk.slice(chunk.limit() - FOOTER_BYTES, FOOTER_BYTES))
+                .toString();
+    }
+
+    private static String chunkChecksum(ByteBuffer chunk) {
+        CRC32C crc = new CRC32C();
+        crc.update(chunk.slice(0, chunk.limit() - FOOTER_BYTES));
+        return CHUNK_CHECKSUM + HexFormat.of().toHexDigits((int) crc.getValue());
     }
 
     private SFChunk existingChunk(long block, int id) {

@@ -287,6 +287,37 @@ class DiskStoreTest {
         assertRejectedAsDamaged();
     }
 
+    @Test
+    void aChangedByteIsRejectedOrChangesNothing() throws StoreException, IOException {
+        State state = SavedStates.state(50, 1);
+        long id;
+        try (DiskStore store = open()) {
+            save(store, state, 1);
+            id = store.owner().id();
+        }
+        byte[] intact = Files.readAllBytes(file());
+        for (int at = 0; at < intact.length; at += 211) {
+            byte[] damaged = intact.clone();
+            damaged[at] ^= 1;
+            Files.write(file(), damaged);
+            Files.deleteIfExists(directory.resolve("agent.version"));
+            try (DiskStore store = open()) {
+                assertEquals(state, State.of(store.restored().entries()), "byte " + at);
+                assertEquals(id, store.owner().id(), "byte " + at);
+            } catch (StoreException rejected) {
+                assertEquals(Reason.CORRUPT, rejected.reason(), "byte " + at);
+            }
+        }
+    }
+
+    @Test
+    void plainH2OpensTheFileAsEarlierReleasesDo() throws StoreException {
+        fill(true);
+        try (MVStore earlier = MVStore.open(file().toString())) {
+            assertEquals(500, earlier.openMap("entries").size());
+        }
+    }
+
     private long fill(boolean closeCleanly) throws StoreException {
         DiskStore store = open();
         for (int version = 1; version <= 20; version++) {
