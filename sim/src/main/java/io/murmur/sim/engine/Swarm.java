@@ -246,11 +246,6 @@ public final class Swarm implements AutoCloseable {
         return all;
     }
 
-    /** Returns whether clocks can be wrong. */
-    public boolean hasTimestamps() {
-        return clocks != null;
-    }
-
     /** Sets the offset of an agent's wall clock from true time. Call {@link #enableTimestamps} first. */
     public void setClockOffset(int index, long aheadNanos) {
         Clocks all = Objects.requireNonNull(clocks, "timestamps are not enabled");
