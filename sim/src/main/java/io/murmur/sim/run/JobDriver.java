@@ -139,12 +139,17 @@ final class JobDriver {
         return SplitMix64.unit(choice.randomBits(KILLED, job.index)) < plan.killed();
     }
 
+    /** A job cannot tell that from a partition. */
+    private boolean mostAreDown() {
+        return 2 * IntStream.range(0, swarm.lasting()).filter(swarm::running).count() <= swarm.lasting();
+    }
+
     private void add(Job job, Agent agent) {
         MergingValues values = MergingValues.of(agent);
         State before = agent.state();
         AddOutcome outcome = values.add(agent, swarm.nowNanos(), JobPlan.COUNTER, 1, "task");
         if (outcome instanceof AddOutcome.Added) {
-            job.addedInPartition = swarm.isPartitioned();
+            job.addedInPartition = swarm.isPartitioned() || mostAreDown();
             values.flush(agent, swarm.nowNanos());
             before.trie().forEachMissing(agent.state().trie(), written -> job.share = written.key());
         }
