@@ -37,9 +37,13 @@ final class DepartedMembers {
     /** The same for a surplus ephemeral member. Many of them end in a minute. */
     private static final long EPHEMERAL_MILLIS_MIN = 20_000;
 
+    /** The time in which a group's leader corrects a follower that names a member which has only moved. */
+    private static final long CORRECTION_NANOS = 3_000_000_000L;
+
     private final MutableContext local;
     private final List<Gone> all = new ArrayList<>(1);
     private int next;
+    private long inheritedNanos = Long.MIN_VALUE / 2;
 
     /**
      * Invariant: a step of the wall clock neither shortens nor prolongs an absence.
@@ -105,6 +109,18 @@ final class DepartedMembers {
             appended += dead == null ? 0 : 1;
             next++;
         }
+    }
+
+    void onInherited() {
+        inheritedNanos = local.nowNanos();
+    }
+
+    /**
+     * Returns whether the leader may yet disprove an inherited death. If followers passed it on before, it could keep
+     * ahead of the corrections for minutes.
+     */
+    boolean hasJustInherited() {
+        return local.nowNanos() - inheritedNanos < CORRECTION_NANOS;
     }
 
     /** Returns the dead members, excluding those that left. */

@@ -277,7 +277,7 @@ public final class Prober {
             datagram.update(current, local.id());
         }
         membership.claims().fill(datagram, datagram.capacity());
-        if (local.roster().dead() > 0) {
+        if (membership.discovery().namesDeadTo(probe.targetId)) {
             membership.discovery().piggybackDead(DepartedMembers.PIGGYBACKED_MAX, datagram::write);
         }
         probe.throttled |= !send(probe, to, datagram);

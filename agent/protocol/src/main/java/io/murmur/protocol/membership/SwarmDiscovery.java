@@ -10,6 +10,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -166,6 +167,19 @@ public final class SwarmDiscovery {
         if (departed != null) {
             departed.piggyback(limit, sink);
         }
+    }
+
+    void onDeadInherited() {
+        Objects.requireNonNull(departed).onInherited();
+    }
+
+    /** Returns whether a ping to a peer should carry dead members. */
+    boolean namesDeadTo(long peer) {
+        return local.roster().dead() > 0
+                && (departed == null
+                        || !extension.formsGroups()
+                        || !departed.hasJustInherited()
+                        || extension.lastingLeaders().anyMatch(leader -> leader == peer));
     }
 
     boolean mayBeLeaving(Member member) {
