@@ -75,8 +75,7 @@ final class Waterfall {
     }
 
     private WaterfallDocument layOut(int rowsMax) {
-        slowest.addAll(slowestPath(
-                Collections.max(roots, Comparator.comparingLong(root -> root.lastNanos - root.startNanos))));
+        slowest.addAll(slowestPath(Collections.max(roots, Comparator.comparingLong(Waterfall::delayNanos))));
         List<SpanNode> all = new ArrayList<>(roots);
         for (int i = 0; i < all.size(); i++) {
             all.addAll(all.get(i).children);
@@ -100,6 +99,11 @@ final class Waterfall {
                 all.size() > 1 ? slowestStep() : null,
                 trace.gaps(),
                 rows);
+    }
+
+    /** Returns how long a span and its slowest path take. */
+    private static long delayNanos(SpanNode root) {
+        return slowestPath(root).stream().mapToLong(SpanNode::endNanos).max().orElseThrow() - root.startNanos;
     }
 
     private static List<SpanNode> slowestPath(SpanNode first) {

@@ -152,6 +152,15 @@ class WaterfallProperties {
     }
 
     @Example
+    void aReplicaThatAppliesLateDoesNotMakeItsRequestTheSlowest() {
+        add(0, 1, 0, "POST", SpanKind.SERVER, 0, 90);
+        add(0, 2, 0, "PUT", SpanKind.SERVER, 100, 10);
+        add(2, 3, 2, "apply", SpanKind.INTERNAL, 330, 1);
+
+        assertEquals("Slowest step: 90.0 ms in POST at a0.", layOut(24).slowest());
+    }
+
+    @Example
     void theSlowestStepNeedNotEndLast() {
         add(0, 1, 0, "POST", SpanKind.SERVER, 0, 1_030);
         add(0, 2, 1, "keys add", SpanKind.INTERNAL, 1, 1_021);
