@@ -8,6 +8,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.cli.base.SocketTransport;
 import io.murmur.sidecar.cli.voting.Appointments;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.voting.epoch.Epoch;
@@ -33,8 +34,11 @@ record FirstVoters(Config config, int count, Path keyFile, Consumer<String> say)
     @Override
     public void run() {
         Map<String, String> environment = System.getenv();
-        Client client = new Client(
-                MachineCheck.api(config), ApiCommand.token(environment), ApiCommand.authorities(environment));
+        String socket = config.api().socket(); // it needs no token, but does not exist yet
+        Client client = socket.isEmpty()
+                ? new Client(
+                        MachineCheck.api(config), ApiCommand.token(environment), ApiCommand.authorities(environment))
+                : new Client(SocketTransport.SCHEME + socket, "", "");
         say.accept("the voters are appointed once " + count + " agents have joined");
         if (count < 4) {
             say.accept("warning: " + VoterCheck.FRAGILE);
