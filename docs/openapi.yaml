@@ -8800,7 +8800,7 @@ components:
       properties:
         kind:
           type: string
-          description: "`silent`, `dead`, `busy`, `off`, `invalid`, `started`, `evicted`, `truncated`, `unreached`, `entries`, `sampled`, `unasked` or `partial`"
+          description: "`silent`, `dead`, `left`, `busy`, `off`, `invalid`, `started`, `evicted`, `truncated`, `unreached`, `entries`, `sampled`, `unasked` or `partial`"
         agents:
           type: integer
           format: int32

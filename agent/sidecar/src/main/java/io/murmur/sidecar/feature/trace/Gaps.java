@@ -17,6 +17,7 @@ final class Gaps {
     enum Kind {
         SILENT("%s did not respond."),
         DEAD("Dead members were not asked: %s."),
+        LEFT("%s left the swarm, and took any spans along."),
         BUSY("%s refused: too many traces are being fetched."),
         OFF("No spans are kept by %s: telemetry.traceBuffer is 0."),
         INVALID("%s sent an invalid response."),

@@ -61,6 +61,9 @@ final class TraceCollector {
     private final Gaps gaps = new Gaps();
     private final Map<Long, AgentSpans> received = new LinkedHashMap<>();
     private final Map<Long, Member> asked = new LinkedHashMap<>();
+    /** The ids of all members, dead ones included. Empty unless the list is complete. */
+    private Set<Long> listed = Set.of();
+
     private int members;
     /** The number of groups, if only the agents that have spans were asked. Otherwise 0. */
     private int groups;
@@ -124,6 +127,8 @@ final class TraceCollector {
         if (page.answer().more()) {
             int rest = page.answer().matching() - page.answer().rows().size();
             gaps.add("unasked", rest, rest + " agents were not asked: the limit is " + CALLS_MAX + ".");
+        } else if (!page.coverage().partial()) {
+            listed = page.answer().rows().stream().map(row -> row.member().id()).collect(Collectors.toSet());
         }
         addIfPartial(page.coverage());
     }
@@ -235,6 +240,21 @@ final class TraceCollector {
         return span.name().equals("create") && !span.failed();
     }
 
+    /** Names the peers of spans that are no longer members, such as a job that has finished. */
+    private void addDeparted(List<AgentSpans> withSpans) {
+        withSpans.stream()
+                .flatMap(agent -> agent.spans().stream())
+                .map(span -> span.text(MurmurAttributes.PEER_ID))
+                .filter(peer -> peer != null && peer.matches("[0-9a-f]{16}"))
+                .map(HexFormat::fromHexDigitsToLong)
+                .distinct()
+                .filter(id -> !listed.isEmpty() && !listed.contains(id))
+                .forEach(id -> {
+                    Member known = node.view().roster().find(id);
+                    gaps.add(Kind.LEFT, known == null ? Encodings.hex(id) : known.name());
+                });
+    }
+
     private void addGaps(List<AgentSpans> withSpans) {
         long startNanos = AgentSpans.startOf(withSpans);
         List<AgentSpans> unreached = unreached();
@@ -249,6 +269,7 @@ final class TraceCollector {
                 gaps.add(Kind.UNREACHED, agent.name());
             }
         }
+        addDeparted(withSpans);
         Map<Long, Long> writesByRequest = withSpans.stream()
                 .flatMap(agent -> agent.spans().stream())
                 .filter(TraceCollector::isWrite)

@@ -88,7 +88,7 @@ public final class TraceDocuments {
     /**
      * Something that a trace lacks.
      *
-     * @param kind {@code silent}, {@code dead}, {@code busy}, {@code off}, {@code invalid},
+     * @param kind {@code silent}, {@code dead}, {@code left}, {@code busy}, {@code off}, {@code invalid},
      *     {@code started}, {@code evicted}, {@code truncated}, {@code unreached}, {@code entries}, {@code sampled}, {@code unasked} or {@code partial}
      * @param agents how many agents it concerns; 0 if that is unknown
      * @param text a sentence that names some of them

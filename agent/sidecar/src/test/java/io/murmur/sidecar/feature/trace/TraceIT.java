@@ -234,6 +234,17 @@ class TraceIT {
     }
 
     @Test
+    void aTraceNamesAnAgentThatHasLeftWithItsSpans() throws Exception {
+        start("{}", "{}");
+        send(swarm.agent(1), "PUT", "/v1/entries/key", "traceparent", PARENT);
+        swarm.awaitConvergence();
+        swarm.leave(swarm.agent(1));
+
+        List<String> expected = List.of("agent-1 left the swarm, and took any spans along.");
+        Eventually.read(() -> gaps(waterfall(swarm.agent(0), "")), expected::equals);
+    }
+
+    @Test
     void anAgentThatJoinsLaterIsNoSlowStep() throws Exception {
         start("{}");
         send(swarm.agent(0), "PUT", "/v1/entries/key", "traceparent", PARENT);
