@@ -1,10 +1,13 @@
 package io.murmur.sim.audit;
 
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.network.Obstacles.Router;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -109,12 +112,23 @@ final class HandoverCheck {
         processes
                 .staying()
                 .filter(peer -> processes.wasReadyBefore(peer, began) && swarm.shareKey(leaver, peer))
+                .filter(peer -> isInReach(leaver, peer))
                 .filter(peer -> !Swarm.isEphemeral(agent(peer)) && !swarm.isDiskFull(peer) && hasRoom(peer, write))
                 .findFirst()
                 .ifPresent(peer -> add(
                         "a handover succeeds",
                         leaver,
                         "has reported " + write.entry + " at risk, although agent " + peer + " has room"));
+    }
+
+    /** A peer behind NAT needs a relay that stays, which then counts itself. One that has moved may not be found. */
+    private boolean isInReach(int leaver, int peer) {
+        NetworkConditions network = swarm.plan().conditions();
+        Router router = network.obstacles().router(network.seed(), peer);
+        Address address = swarm.population().currentAddress(peer);
+        return (router == Router.NONE || router == Router.FORWARDS_PORT)
+                && (!swarm.population().anyMoved()
+                        || agent(leaver).roster().any(member -> member.address().equals(address)));
     }
 
     private boolean hasRoom(int peer, Copies write) {
