@@ -8,6 +8,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
+import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public final class Handover extends Confirmation {
         for (Entry entry : unsaved.list()) {
             if (isJob(entry.scope())) {
                 add(Single.of(entry));
-                needed |= !Holding.isInternal(entry);
+                needed |= !OwnedName.isInternal(entry);
             }
         }
     }
@@ -90,7 +91,7 @@ public final class Handover extends Confirmation {
                     !needed && entry.owner() == local.id() && Version.millis(entry.version()) >= sharedMillis;
             if ((unshared || !any[0]) && outlasts(entry)) {
                 any[0] = true;
-                needed |= unshared && !Holding.isInternal(entry);
+                needed |= unshared && !OwnedName.isInternal(entry);
             }
         });
         if (any[0]) {
@@ -136,7 +137,7 @@ public final class Handover extends Confirmation {
 
     @Override
     void onLacking(Single single) {
-        needed |= !Holding.isInternal(single.entry());
+        needed |= !OwnedName.isInternal(single.entry());
     }
 
     @Override
@@ -179,7 +180,7 @@ public final class Handover extends Confirmation {
     /** Returns whether an application wrote an entry here, and no peer can have it. */
     private boolean isUnsent(Entry entry) {
         return entry.owner() == local.id()
-                && !Holding.isInternal(entry)
+                && !OwnedName.isInternal(entry)
                 && (entry.version() > gossip.sync().heardVersion()
                         || (entry.kind() == Kind.REFERENCE
                                 && gossip.contents().index().isUnsent(entry.reference())));

@@ -100,15 +100,10 @@ sealed interface Holding {
             return !entry.isTombstone()
                     && !ExpiryRecord.isSpent(entry, gossip.local().wallMillis());
         }
-        if (isInternal(entry)) {
+        if (OwnedName.isInternal(entry)) {
             return entry.scope() == Scope.SWARM
                     && entry.owner() == gossip.local().id();
         }
         return !entry.equals(LeaveMarker.find(gossip.local().state()));
-    }
-
-    static boolean isInternal(Entry entry) {
-        OwnedName name = entry.isOwned() ? OwnedName.read(entry.keyBytes()) : null;
-        return name != null && name.isReserved();
     }
 }

@@ -95,7 +95,7 @@ final class Merge {
             return true;
         }
         boolean inReserve = state.limits().fill(grown, grownBytes) <= Limits.ROOM + Reserve.SHARE;
-        if (inReserve && own != null && !own.isTombstone() && isInternal(entry)) {
+        if (inReserve && own != null && !own.isTombstone() && OwnedName.isInternal(entry)) {
             return true; // or a service that has failed would stay listed as healthy
         }
         // The second case covers a state that was saved with higher limits.
@@ -103,10 +103,5 @@ final class Merge {
                 && (inReserve
                         || state.limits().fill(reserve.trie().size() + 1, reserve.bytes() + entry.accountedLength())
                                 <= Reserve.SHARE);
-    }
-
-    private static boolean isInternal(Entry entry) {
-        OwnedName owned = entry.isOwned() ? OwnedName.read(entry.keyBytes()) : null;
-        return owned != null && owned.isReserved();
     }
 }

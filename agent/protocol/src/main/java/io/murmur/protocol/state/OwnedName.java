@@ -88,6 +88,12 @@ public final class OwnedName {
         return name.clone();
     }
 
+    /** Returns whether an entry has a name that applications cannot write, such as a vote or an expiry record. */
+    public static boolean isInternal(Entry entry) {
+        OwnedName name = entry.isOwned() ? read(entry.keyBytes()) : null;
+        return name != null && name.isReserved();
+    }
+
     /** Returns whether the name is reserved, and so not available to applications. */
     public boolean isReserved() {
         byte[] prefix = RESERVED.getBytes(StandardCharsets.UTF_8);

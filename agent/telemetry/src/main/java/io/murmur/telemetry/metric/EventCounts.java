@@ -2,7 +2,6 @@ package io.murmur.telemetry.metric;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
-import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.telemetry.vocabulary.Loss;
 import java.lang.invoke.MethodHandles;
@@ -43,7 +42,7 @@ public final class EventCounts {
             case Event.MemberChanged e ->
                 add(Cells.MEMBER_CHANGES + e.member().status().ordinal(), 1);
             case Event.Throttled _ -> add(Cells.THROTTLES, 1);
-            case Event.EntryWritten e -> add(Cells.WRITES, isInternal(e.entry()) ? 0 : 1);
+            case Event.EntryWritten e -> add(Cells.WRITES, OwnedName.isInternal(e.entry()) ? 0 : 1);
             case Event.WriteRejected e -> add(Cells.WRITES_REFUSED + e.reason().ordinal(), 1);
             case Event.DatagramRejected e ->
                 add(Cells.WIRE_REFUSALS + e.reason().ordinal(), 1);
@@ -117,12 +116,6 @@ public final class EventCounts {
     /** Returns the count in one of the {@link Cells}. */
     public long read(int cell) {
         return (long) CELL.getOpaque(cells, PADDING + cell);
-    }
-
-    /** Returns whether an entry has a name that applications cannot write, such as a vote or an expiry record. */
-    private static boolean isInternal(Entry entry) {
-        OwnedName name = entry.isOwned() ? OwnedName.read(entry.keyBytes()) : null;
-        return name != null && name.isReserved();
     }
 
     private void round(Event.RoundStarted round) {
