@@ -1,11 +1,14 @@
 package io.murmur.sidecar.api.http;
 
+import io.murmur.protocol.state.OwnedName;
 import io.murmur.sidecar.host.node.IncompleteTrouble;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.health.Trouble;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.StreamSupport;
 
 /** Keeps an agent that lacks entries from answering {@linkplain Route#readsState from its state}. Thread-safe. */
 public final class StateGuard {
@@ -35,11 +38,22 @@ public final class StateGuard {
     /** Like {@link #awaitState}, and also throws a 503 problem if entries did not fit. */
     public static void requireComplete(Node node) throws ApiException {
         awaitState(node);
+        if (isShutOut(node)) {
+            throw new ApiException(
+                    ProblemKind.JOINING, "it is not admitted, so it has no entries; `murmur doctor` says why");
+        }
         if (node.view().isIncomplete()) {
             throw new ApiException(
                     ProblemKind.INCOMPLETE,
                     "entries did not fit here, so use another agent; " + IncompleteTrouble.REMEDY);
         }
+    }
+
+    /** An agent without seeds takes itself for a new swarm, also after it has lost its store, and with it its passport. */
+    private static boolean isShutOut(Node node) {
+        return !node.troubles().reason(Trouble.ADMISSION).isEmpty()
+                && StreamSupport.stream(node.view().state().trie().spliterator(), false)
+                        .allMatch(OwnedName::isInternal);
     }
 
     /** Returns the route with a handler that rejects the requests that read the state. */

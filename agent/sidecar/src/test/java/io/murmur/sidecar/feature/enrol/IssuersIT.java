@@ -92,6 +92,17 @@ class IssuersIT {
         return first;
     }
 
+    @Test
+    void anAgentWithoutSeedsCallsNoKeyAbsentUntilItIsAdmitted() throws Exception {
+        Sidecar first = start("first", "");
+        Requests api = Requests.to(first);
+        Eventually.until(() -> api.get("/v1/entries/key").statusCode() == 503);
+
+        at(first, "delegate", "--member=self", key).assertSuccess();
+
+        Eventually.until(() -> api.get("/v1/entries/key").statusCode() == 404);
+    }
+
     /** Retries, because the second may have refused the first before that had loaded its own passport. */
     private void delegateSecond(Sidecar first) {
         CommandRun.soon(first, "delegate", "--member=second", key);
