@@ -2,9 +2,9 @@ package io.murmur.sidecar.api.gather;
 
 import io.murmur.hierarchical.query.gather.Coverage;
 import io.murmur.hierarchical.query.gather.Gathered;
-import io.murmur.protocol.roster.Roster;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.View;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -78,15 +78,15 @@ public final class CoverageDocuments {
         }
 
         /**
-         * Returns this coverage for a sum or count. A flat agent that lists half of the lasting members as dead is as
-         * likely to be cut off from them, as in a tree.
+         * Returns this coverage for a sum or count. If half of the lasting members of a flat swarm or a single group
+         * are dead, they are as likely to be running on the other side of a partition.
          */
         public CoverageDocument ofTotal(Node node) {
-            Roster roster = node.view().roster();
-            boolean hasMajority = roster.dead() == 0 || roster.dead() < roster.live() - roster.ephemeral();
-            return partial || hasMajority || node.config().hierarchical()
+            View view = node.view();
+            return partial || view.hasMajority() || groups > 1 || coversGroupOnly()
                     ? this
-                    : new CoverageDocument(scope, agents, groups, 0, roster.dead(), true, "missing", ageMillis);
+                    : new CoverageDocument(
+                            scope, agents, groups, 0, view.roster().dead(), true, "missing", ageMillis);
         }
 
         /** Returns whether the answer is about the agent's group only, as was requested. */

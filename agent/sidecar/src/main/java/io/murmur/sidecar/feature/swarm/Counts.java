@@ -54,6 +54,7 @@ public record Counts(Node node, Entries entries) {
     private CountDocument tree(Headcount headcount, @Nullable Entry entry, @Nullable Covered<Integer> holders) {
         Summary summary = headcount.summary();
         boolean omitsFlat = node.view().flatAgents() != null;
+        boolean mayBeHalf = summary.groups() == 1 && !node.view().hasMajority();
         return new CountDocument(
                 summary.live(),
                 summary.groups(),
@@ -61,7 +62,7 @@ public record Counts(Node node, Entries entries) {
                 share(summary),
                 load(summary),
                 ageMillis(summary, node),
-                headcount.partial() || omitsFlat,
+                headcount.partial() || omitsFlat || mayBeHalf,
                 headcount.height(),
                 headcount.reach(),
                 summary.missing(),

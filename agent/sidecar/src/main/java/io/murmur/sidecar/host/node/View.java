@@ -129,6 +129,11 @@ public record View(
                 || (tree != null && tree.tree().top() > 0);
     }
 
+    /** Returns whether most of the roster's lasting members are live. */
+    public boolean hasMajority() {
+        return roster.dead() == 0 || roster.dead() < roster.live() - roster.ephemeral();
+    }
+
     /** Returns whether the agent has refused a peer's entry, so that any of its entries may be stale or missing. */
     public boolean isIncomplete() {
         return history.refused();
