@@ -1,5 +1,6 @@
 package io.murmur.sidecar.host.store;
 
+import java.io.EOFException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Thrown when a data directory cannot be used. */
 public final class StoreException extends Exception {
     private static final String ADVICE =
-            ". Restore it from a backup, or move agent.mv away: the agent then starts with a"
-                    + " new identity and fetches the entries from the other members";
+            ". Restore it from a backup, or move agent.mv away. The agent is then a new member: give it"
+                    + " a seed if it has none (--join), and a new passport if it had one";
 
     /** The kind of failure. */
     public enum Reason {
@@ -46,7 +47,7 @@ public final class StoreException extends Exception {
 
     /** Translates an MVStore error. */
     static StoreException of(Path directory, MVStoreException e) {
-        return switch (e.getErrorCode()) {
+        return switch (e.getCause() instanceof EOFException ? DataUtils.ERROR_CHUNK_NOT_FOUND : e.getErrorCode()) {
             case DataUtils.ERROR_FILE_LOCKED -> inUse(directory, e);
             case DataUtils.ERROR_READING_FAILED, DataUtils.ERROR_WRITING_FAILED ->
                 inaccessible(directory, "cannot be used: " + describe(e), e);

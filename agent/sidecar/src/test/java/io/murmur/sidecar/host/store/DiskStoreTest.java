@@ -267,7 +267,7 @@ class DiskStoreTest {
         long id = fill(true);
         long size = Files.size(file());
         byte[] copy = Files.readAllBytes(file());
-        for (long length : new long[] {20_000, size / 2, size - 4_096}) {
+        for (long length : new long[] {100, 4_096, 6_000, 20_000, size / 2, size - 4_096}) {
             Files.write(file(), copy);
             truncate(length);
             assertRejectedAsDamaged();
