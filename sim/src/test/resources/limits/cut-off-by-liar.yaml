@@ -5,7 +5,7 @@ bootstrap: resting
 topology: hierarchical
 fanout: 0
 timing: network
-seed: 701297
+seed: 701391
 roundsMax: 1874
 settings: {tombstoneMillis: 31000, groupMax: 128, pairKeys: true}
 network: {duplication: 0.05}
