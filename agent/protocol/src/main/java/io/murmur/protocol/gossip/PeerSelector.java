@@ -29,12 +29,13 @@ final class PeerSelector {
                 into[chosen++] = member;
             }
         }
-        // A rumour that goes to every peer is not forwarded, so a peer that the draws have missed would need a repair.
-        for (int slot = 0;
-                count >= local.peers()
-                        && chosen < local.peers()
-                        && slot < local.roster().slots();
-                slot++) {
+        return chosen < local.peers() && count >= local.peers() ? addOthers(local, into, chosen) : chosen;
+    }
+
+    /** A rumour that goes to every peer is not forwarded, so a peer that the draws have missed would need a repair. */
+    private static int addOthers(AgentContext local, @Nullable Member[] into, int drawn) {
+        int chosen = drawn;
+        for (int slot = 0; chosen < local.peers() && slot < local.roster().slots(); slot++) {
             Member member = local.roster().at(slot);
             if (member != null && local.isPeer(member) && !contains(into, chosen, member)) {
                 into[chosen++] = member;
