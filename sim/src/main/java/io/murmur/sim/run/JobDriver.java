@@ -139,8 +139,8 @@ final class JobDriver {
         return SplitMix64.unit(choice.randomBits(KILLED, job.index)) < plan.killed();
     }
 
-    /** A job cannot tell that from a partition. */
-    private boolean mostAreDown() {
+    /** To a job, that is the same as a partition. */
+    private boolean halfAreDown() {
         return 2 * IntStream.range(0, swarm.lasting()).filter(swarm::running).count() <= swarm.lasting();
     }
 
@@ -149,7 +149,7 @@ final class JobDriver {
         State before = agent.state();
         AddOutcome outcome = values.add(agent, swarm.nowNanos(), JobPlan.COUNTER, 1, "task");
         if (outcome instanceof AddOutcome.Added) {
-            job.addedInPartition = swarm.isPartitioned() || mostAreDown();
+            job.addedInPartition = swarm.isPartitioned() || halfAreDown();
             values.flush(agent, swarm.nowNanos());
             before.trie().forEachMissing(agent.state().trie(), written -> job.share = written.key());
         }
