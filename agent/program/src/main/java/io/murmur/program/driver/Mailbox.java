@@ -6,6 +6,7 @@ import io.murmur.program.Call;
 import io.murmur.program.Peer;
 import io.murmur.program.Response;
 import io.murmur.protocol.call.CallEvent;
+import io.murmur.protocol.call.CallMetadata;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.call.Callee;
@@ -31,7 +32,7 @@ final class Mailbox {
     /** The accepted calls that have no response yet. */
     private final Map<Long, Call> running = new TreeMap<>();
 
-    private final List<Long> refused = new ArrayList<>();
+    private final List<CallEvent.Received> refused = new ArrayList<>();
     private int concurrency;
     private long lastCall;
     private int open;
@@ -73,7 +74,8 @@ final class Mailbox {
                 timeout.toNanos(),
                 idempotent ? CallRequest.RUNS_MAX : 1,
                 false,
-                host.calling(-(lastCall + 1)));
+                host.calling(-(lastCall + 1)),
+                CallMetadata.NONE);
         open++;
         calls.start(- ++lastCall, call);
         return lastCall;
@@ -107,7 +109,7 @@ final class Mailbox {
                 }
             }
             case CallEvent.Received call when !call.service().equals(Driver.SERVICE) -> {}
-            case CallEvent.Received call when running.size() >= concurrency -> refused.add(call.id());
+            case CallEvent.Received call when running.size() >= concurrency || isForTeam(call) -> refused.add(call);
             case CallEvent.Received call -> {
                 Peer from = new KnownPeer(call.caller(), call.address());
                 Call accepted = new Call(call.id(), from, text(call.body()), Duration.ofNanos(call.timeoutNanos()));
@@ -132,17 +134,24 @@ final class Mailbox {
         }
     }
 
+    /** A program would take the team's gateway for its caller. */
+    private static boolean isForTeam(CallEvent.Received call) {
+        return !call.metadata().principal().isEmpty();
+    }
+
     boolean hasRefusals() {
         return !refused.isEmpty();
     }
 
     void refuse(Calls calls, ProgramHost host) {
         while (!refused.isEmpty()) {
-            long call = refused.removeLast();
-            CallOutcome outcome = concurrency > 0 ? CallOutcome.BUSY : CallOutcome.NOT_SERVED;
-            var _ = calls.respond(
-                    call, outcome, concurrency > 0 ? Bytes.NONE : Bytes.utf8("its program serves no calls"));
-            host.responded(call, outcome);
+            CallEvent.Received call = refused.removeLast();
+            String refusal = concurrency == 0
+                    ? "its program serves no calls"
+                    : isForTeam(call) ? "its program serves no teams" : "";
+            CallOutcome outcome = refusal.isEmpty() ? CallOutcome.BUSY : CallOutcome.NOT_SERVED;
+            var _ = calls.respond(call.id(), outcome, Bytes.utf8(refusal));
+            host.responded(call.id(), outcome);
         }
     }
 

@@ -8,6 +8,7 @@ import io.murmur.protocol.call.CallMessage.Poll;
 import io.murmur.protocol.call.CallMessage.Want;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,9 @@ final class Attempt {
     /** Null until the request is sent. */
     private @Nullable CallId id;
 
+    /** As the link was when the request was sent. */
+    private boolean extended;
+
     Bytes request = Bytes.NONE;
     boolean isDelivered;
     private @Nullable BodyReceiver response;
@@ -93,6 +97,14 @@ final class Attempt {
     void send() {
         assert id == null && state == State.SENDING : "a request is sent twice, or after its outcome";
         link.waiting.remove(this);
+        extended = link.extended;
+        if (!extended && call.hasPrincipal()) {
+            end(
+                    CallOutcome.NOT_SERVED,
+                    Bytes.utf8("its release cannot tell a worker the calling team; upgrade it"),
+                    false);
+            return;
+        }
         int slot = link.occupy(this);
         if (slot < 0) {
             end(CallOutcome.BUSY, Bytes.NONE, false);
@@ -100,7 +112,7 @@ final class Attempt {
         }
         CallId sent = new CallId(link.session, slot, context.nextNumber(), call.streams ? 1 : 0);
         id = sent;
-        request = call.encode(callee);
+        request = call.encode(callee, extended);
         sendRequest(new Want(sent, false, 0, BodyReceiver.UNASKED));
         pollAfter(context.retryNanos());
     }
@@ -147,12 +159,24 @@ final class Attempt {
         if (whole != null && whole.first() == PendingParts.MORE && fragment.id().streams()) {
             onSegment(PendingParts.read(whole));
         } else if (whole != null) {
-            CallOutcome[] outcomes = CallOutcome.values();
-            boolean valid = whole.first() < outcomes.length && outcomes[whole.first()].isResponse();
-            // The callee drops a short response with the slot's next request, or after some time.
-            boolean isLong = whole.length() > Long.bitCount(BodyReceiver.UNASKED) * CallMessage.FRAGMENT_BYTES;
-            end(valid ? outcomes[whole.first()] : CallOutcome.UNKNOWN, whole.part(1, whole.length() - 1), isLong);
+            onResponse(whole);
         }
+    }
+
+    private void onResponse(Bytes whole) {
+        RecordReader from = new RecordReader(whole);
+        int code = from.u8();
+        Bytes note = extended ? from.sized(CallMetadata.NOTE_BYTES_MAX) : Bytes.NONE;
+        Bytes body = from.bytes(from.remaining());
+        CallOutcome[] outcomes = CallOutcome.values();
+        CallOutcome outcome = from.isComplete() && code < outcomes.length && outcomes[code].isResponse()
+                ? outcomes[code]
+                : CallOutcome.UNKNOWN;
+        if (!outcome.isNotStarted()) {
+            context.local.host().onCallNote(callee.id(), note);
+        }
+        // The callee drops a short response with the slot's next request, or after some time.
+        end(outcome, body, whole.length() > Long.bitCount(BodyReceiver.UNASKED) * CallMessage.FRAGMENT_BYTES);
     }
 
     private void onSegment(@Nullable List<StreamPart> parts) {

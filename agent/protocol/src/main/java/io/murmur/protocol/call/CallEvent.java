@@ -23,11 +23,13 @@ public sealed interface CallEvent extends Event.Extended {
             String service,
             String selector,
             String traceparent,
+            CallMetadata metadata,
             long timeoutNanos,
             Bytes body)
             implements CallEvent {
         public Received with(String context, long leftNanos) {
-            return new Received(id, caller, address, callerName, proven, service, selector, context, leftNanos, body);
+            return new Received(
+                    id, caller, address, callerName, proven, service, selector, context, metadata, leftNanos, body);
         }
     }
 

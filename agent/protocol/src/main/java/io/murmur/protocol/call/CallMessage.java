@@ -46,10 +46,14 @@ sealed interface CallMessage {
     }
 
     /** Asks for a session. It is sent as a Fetch, to which a release without calls responds with an empty Chunk. */
-    record Open(long token, long callee) implements CallMessage {}
+    record Open(long token, long callee, boolean extended) implements CallMessage {}
 
-    /** The response to Open. The session is 0 if the callee has too many callers. */
-    record Opened(long token, long session) implements CallMessage {}
+    /**
+     * The response to Open. The session is 0 if the callee has too many callers.
+     *
+     * @param extended whether both agents know {@link CallMetadata} and notes, which the session's calls then carry
+     */
+    record Opened(long token, long session, boolean extended) implements CallMessage {}
 
     /** The callee does not know the session. */
     record Reset(long session) implements CallMessage {}
@@ -80,10 +84,11 @@ sealed interface CallMessage {
     default Message wrap() {
         RecordWriter to = new RecordWriter().u8(Family.CALL);
         switch (this) {
-            case Open(long token, long callee) -> {
-                return new Message.Fetch(name(token, callee), 0);
+            case Open(long token, long callee, boolean extended) -> {
+                return new Message.Fetch(Hash.of(MARK, token, callee, extended ? 1 : 0), 0);
             }
-            case Opened(long token, long session) -> to.u8(1).u64(token).u64(session);
+            case Opened(long token, long session, boolean extended) ->
+                to.u8(extended ? 3 : 1).u64(token).u64(session);
             case Reset(long session) -> to.u8(2).u64(session);
             case Fragment fragment ->
                 head(to, 4, fragment).u32(fragment.total).u16(fragment.index).bytes(fragment.bytes);
@@ -108,7 +113,7 @@ sealed interface CallMessage {
         int kind = from.u8();
         boolean fromCaller = kind % 2 == 0;
         CallMessage message = switch (kind) {
-            case 1 -> new Opened(from.u64(), from.u64());
+            case 1, 3 -> new Opened(from.u64(), from.u64(), kind == 3);
             case 2 -> new Reset(from.u64());
             case 4, 5 -> fragment(id(from), fromCaller, from);
             case 6, 7 -> new Want(id(from), fromCaller, from.u16(), from.u64());

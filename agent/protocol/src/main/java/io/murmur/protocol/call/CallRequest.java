@@ -19,7 +19,8 @@ public record CallRequest(
         long timeoutNanos,
         int runsMax,
         boolean streams,
-        String traceparent) {
+        String traceparent,
+        CallMetadata metadata) {
     /** The maximum length of a request's body, and of a response's. */
     public static final int BODY_BYTES_MAX = 1 << 20;
 

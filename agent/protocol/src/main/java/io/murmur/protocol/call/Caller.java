@@ -116,11 +116,12 @@ final class Caller {
         if (link == null) {
             return;
         }
-        if (message instanceof Opened(long token, long session) && token == link.token) {
+        if (message instanceof Opened(long token, long session, boolean extended) && token == link.token) {
             if (session == link.session && link.isSilent) {
                 link.peer = from;
             }
             link.session = session;
+            link.extended = extended;
             onHeard(link);
             if (session == 0) {
                 while (!link.waiting.isEmpty()) {

@@ -133,7 +133,12 @@ public final class Calls {
 
     public void receive(long from, Address address, Message.Fetch fetch) {
         ByteBuffer fields = ByteBuffer.wrap(fetch.content().toArray());
-        dispatch(new Peer(from, address), new Open(fields.getLong(Long.BYTES), fields.getLong(2 * Long.BYTES)));
+        dispatch(
+                new Peer(from, address),
+                new Open(
+                        fields.getLong(Long.BYTES),
+                        fields.getLong(2 * Long.BYTES),
+                        fields.getLong(3 * Long.BYTES) != 0));
     }
 
     public void receive(long from, Address address, Message.Chunk chunk) {
@@ -144,9 +149,9 @@ public final class Calls {
     }
 
     private void dispatch(Peer from, CallMessage message) {
-        if (message instanceof Open(long token, long callee)) {
+        if (message instanceof Open(long token, long callee, boolean extended)) {
             if (callee == context.local.id()) { // otherwise it is for an earlier agent at this address
-                responder.onOpen(from, token);
+                responder.onOpen(from, token, extended);
             }
         } else if (message instanceof About about && about.fromCaller()) {
             responder.receive(from, about);

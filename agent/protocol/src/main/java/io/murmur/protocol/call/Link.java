@@ -40,6 +40,9 @@ final class Link {
     /** 0 while there is none. */
     long session;
 
+    /** Whether the session's calls carry metadata and notes. */
+    boolean extended;
+
     /** The Opens that the callee has not responded to, since it last sent anything. */
     int unanswered;
 
@@ -83,7 +86,7 @@ final class Link {
         if (nowNanos >= nextOpenNanos) {
             unanswered++;
             nextOpenNanos = nowNanos + context.retryNanos();
-            context.send(peer, new Open(token, peer.id()));
+            context.send(peer, new Open(token, peer.id(), true));
         }
         context.wakeAround(nextOpenNanos);
     }

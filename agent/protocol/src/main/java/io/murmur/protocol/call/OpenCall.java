@@ -93,16 +93,22 @@ final class OpenCall {
         }
     }
 
-    Bytes encode(Callee callee) {
+    boolean hasPrincipal() {
+        return request != null && !request.metadata().principal().isEmpty();
+    }
+
+    Bytes encode(Callee callee, boolean extended) {
         CallRequest open = Objects.requireNonNull(request);
-        return new RecordWriter()
+        RecordWriter to = new RecordWriter()
                 .u32((int) Math.ceilDiv(Math.max(0, deadlineNanos - local.nowNanos()), 1_000_000))
                 .text(local.self().name())
                 .text(open.service())
                 .text(callee.selector())
-                .text(open.traceparent())
-                .bytes(open.body())
-                .toBytes();
+                .text(open.traceparent());
+        if (extended) {
+            to.sized(open.metadata().encode()).sized(local.host().callNote(callee.id()));
+        }
+        return to.bytes(open.body()).toBytes();
     }
 
     /** Ends the call here, and at its callee. */

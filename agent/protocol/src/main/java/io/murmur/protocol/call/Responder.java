@@ -53,21 +53,22 @@ final class Responder {
         this.local = context.local;
     }
 
-    void onOpen(Peer from, long token) {
+    void onOpen(Peer from, long token, boolean extended) {
         Session session = sessions.remove(from.id());
         if (session != null && session.token != token) {
             forget(session);
             session = null;
         }
         if (session == null && (sessions.size() < SESSIONS_MAX || evict())) {
-            session = new Session(from, token, context.secret(), local.self().address());
+            session = new Session(
+                    from, token, context.secret(), extended, local.self().address());
         }
         if (session != null) {
             session.heardNanos = local.nowNanos();
             session.peer = from;
             sessions.put(from.id(), session);
         }
-        context.send(from, new Opened(token, session == null ? 0 : session.id));
+        context.send(from, new Opened(token, session == null ? 0 : session.id, extended));
     }
 
     /** Forgets the oldest session if its caller has stopped using it. Otherwise another is looked at next time. */
@@ -162,6 +163,8 @@ final class Responder {
         RecordReader from = new RecordReader(request);
         long timeoutNanos = Math.min(Integer.toUnsignedLong(from.u32()) * 1_000_000, CallRequest.TIMEOUT_NANOS_MAX);
         List<String> texts = from.list(4, next -> next.text(CallRequest.TEXT_BYTES_MAX));
+        CallMetadata metadata = call.session.extended ? CallMetadata.read(from) : CallMetadata.NONE;
+        Bytes note = call.session.extended ? from.sized(CallMetadata.NOTE_BYTES_MAX) : Bytes.NONE;
         Bytes body = from.bytes(Math.min(from.remaining(), CallRequest.BODY_BYTES_MAX));
         call.deadlineNanos = call.startNanos + timeoutNanos;
         if (!from.isComplete()) {
@@ -172,6 +175,7 @@ final class Responder {
             call.running = context.nextNumber();
             running.put(call.running, call);
             context.wakeAround(call.deadlineNanos);
+            local.host().onCallNote(caller.id(), note);
             local.observe(new CallEvent.Received(
                     call.running,
                     caller.id(),
@@ -181,6 +185,7 @@ final class Responder {
                     texts.get(1),
                     texts.get(2),
                     texts.get(3),
+                    metadata,
                     call.deadlineNanos - local.nowNanos(),
                     body));
         }
@@ -271,7 +276,7 @@ final class Responder {
                     && !session.openedAt.equals(local.self().address())) {
                 // The caller may be polling the former address, and only members of this group learn the new one.
                 session.announceNanos = nowNanos + CallContext.SECOND;
-                context.send(session.peer, new Opened(session.token, session.id));
+                context.send(session.peer, new Opened(session.token, session.id, session.extended));
             }
             for (IncomingCall call : session.slots.values()) {
                 if (nowNanos >= call.deadlineNanos || nowNanos - call.heardNanos >= ORPHAN_NANOS) {

@@ -69,6 +69,9 @@ final class ResponseSender {
         CallOutcome outcome = hasRun && reported.isNotStarted() ? CallOutcome.FAILED : reported;
         hasRun = !outcome.isNotStarted();
         RecordWriter response = new RecordWriter().u8(outcome.ordinal());
+        if (session.extended) {
+            response.sized(hasRun ? context.local.host().callNote(session.peer.id()) : Bytes.NONE);
+        }
         if (!id.streams() && parts != null) {
             response.bytes(outcome == CallOutcome.OK ? parts.toBytes() : Bytes.NONE);
             parts = null;

@@ -17,6 +17,7 @@ final class Session {
 
     final long token;
     final long id;
+    final boolean extended;
     final Map<Integer, IncomingCall> slots = new LinkedHashMap<>(2);
     long heardNanos;
 
@@ -55,7 +56,8 @@ final class Session {
         }
     }
 
-    Session(Peer peer, long token, long id, Address openedAt) {
+    Session(Peer peer, long token, long id, boolean extended, Address openedAt) {
+        this.extended = extended;
         this.openedAt = openedAt;
         this.peer = peer;
         this.token = token;

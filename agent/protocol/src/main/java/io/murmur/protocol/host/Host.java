@@ -58,6 +58,14 @@ public interface Host {
     /** Drops the stored values that neither a replicated entry nor the host itself needs. */
     default void evict(Predicate<Hash> referenced) {}
 
+    /** Returns what the next request or response tells a peer's host: at most 12 KiB. It must not call the agent. */
+    default Bytes callNote(long peer) {
+        return Bytes.NONE;
+    }
+
+    /** Takes a peer's {@link #callNote}, before the event of its request or response. */
+    default void onCallNote(long peer, Bytes note) {}
+
     /** Returns whether the sender in the header of every datagram is authentic. */
     default boolean provesSenders() {
         return false;

@@ -32,8 +32,11 @@ class CallFormatTest {
     void messages() {
         assertEquals(
                 "43616c6c73212121" + "0000000000000001" + "0000000000000002" + "0000000000000000",
-                ((Message.Fetch) new CallMessage.Open(1, 2).wrap()).content().hex());
-        assertFormat("0f01" + "0000000000000001" + "0000000000000002", new CallMessage.Opened(1, 2));
+                ((Message.Fetch) new CallMessage.Open(1, 2, false).wrap())
+                        .content()
+                        .hex());
+        assertFormat("0f01" + "0000000000000001" + "0000000000000002", new CallMessage.Opened(1, 2, false));
+        assertFormat("0f03" + "0000000000000001" + "0000000000000002", new CallMessage.Opened(1, 2, true));
         assertFormat("0f02" + "0000000000000001", new CallMessage.Reset(1));
         assertFormat(
                 "0f04" + HEAD + "00000421" + "0001" + "2a",
@@ -65,9 +68,32 @@ class CallFormatTest {
             CallOutcome outcome = codes.get(code);
             calls.behaviour = _ -> outcome;
             calls.await(calls.start(0, Bytes.of(new byte[] {42}), Swarm.SECOND, false, 1));
-            assertTrue(hex(calls.traffic().getLast().sent().bytes()).endsWith("0" + code + "2a"));
+            assertTrue(hex(calls.traffic().getLast().sent().bytes()).endsWith("0" + code + "0000" + "2a"));
         }
         String request = hex(calls.traffic().reversed().get(1).sent().bytes());
-        assertTrue(request.endsWith("000003e8" + "00076167656e742d30" + "000135" + "0000" + "0000" + "2a"), request);
+        assertTrue(request.endsWith("000003e8" + "00076167656e742d30" + "000135" + "0000".repeat(4) + "2a"), request);
+    }
+
+    @Test
+    void theLongestRequestFitsWithItsMetadata() {
+        CallSwarm calls = CallSwarm.of(2, 1);
+        calls.metadata = new CallMetadata(
+                "a/b", "s".repeat(CallMetadata.TRACESTATE_BYTES_MAX), "b".repeat(CallMetadata.BAGGAGE_BYTES_MAX));
+        Bytes body = CallSwarm.body(CallRequest.BODY_BYTES_MAX);
+        assertEquals(
+                body,
+                calls.await(calls.start(0, body, 60 * Swarm.SECOND, false, 1)).body());
+        assertEquals(calls.metadata, calls.runs.getFirst().call().metadata());
+        int texts = 5 * (Short.BYTES + CallRequest.TEXT_BYTES_MAX);
+        assertTrue(body.length() + texts + calls.metadata.encode().length() + CallMetadata.NOTE_BYTES_MAX + 8
+                <= CallMessage.TOTAL_MAX);
+    }
+
+    @Test
+    void aLongListLosesOnlyWholeMembersAtItsEnd() {
+        assertEquals("a=1,b=2", CallMetadata.members("a=1,b=2,c=3", 7));
+        assertEquals("a=1", CallMetadata.members("a=1,b=2,c=3", 6));
+        assertEquals("", CallMetadata.members("a=1", 2));
+        assertEquals("", CallMetadata.members("a=1\nb=2", 100));
     }
 }

@@ -33,6 +33,7 @@ final class CallSwarm {
     final Map<Long, List<StreamPart>> parts = new HashMap<>();
     final Map<Long, Integer> credit = new HashMap<>();
     boolean streams;
+    CallMetadata metadata = CallMetadata.NONE;
 
     /** Replaces the number as the name of the service, unless it is empty. */
     String service = "";
@@ -84,7 +85,8 @@ final class CallSwarm {
                 timeoutNanos,
                 idempotent ? CallRequest.RUNS_MAX : 1,
                 streams,
-                "");
+                "",
+                metadata);
         swarm.act(from, agent -> agent.calls(swarm.nowNanos()).start(number, request));
         return number;
     }

@@ -131,7 +131,7 @@ final class CallChannel implements ApiResponse.Stream {
         ApiRequest request = upgrade;
         try {
             request = upgrade.framed(frame.text(0), CallSpec.PARAMETERS);
-            CallSpec spec = CallSpec.of(request, frame.text(1), frame.body());
+            CallSpec spec = CallSpec.of(request, index -> frame.text(1 + index), frame.body());
             CallProgress call = calls.call(
                     spec,
                     signals.causedByApplication(spec.traceparent()),
@@ -168,13 +168,18 @@ final class CallChannel implements ApiResponse.Stream {
         public boolean offer(Received call) {
             boolean reads = !UnreadOutput.isBehind(channel);
             if (reads) {
+                CallOrigin origin = CallOrigin.of(call);
                 List<String> texts = List.of(
-                        Encodings.hex(call.caller()),
-                        call.callerName(),
+                        origin.id(),
+                        origin.name(),
                         Boolean.toString(call.proven()),
                         Long.toString(call.timeoutNanos() / 1_000_000),
                         call.traceparent(),
-                        Long.toString(WorkerStream.clockMillis()));
+                        Long.toString(WorkerStream.clockMillis()),
+                        origin.team(),
+                        origin.job(),
+                        call.metadata().tracestate(),
+                        call.metadata().baggage());
                 frames.send(new Frame(CALL, call.id(), texts, call.body()));
             }
             return reads;

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.call;
 
+import io.murmur.crdt.MergingValues;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.call.Calls;
 import io.murmur.sidecar.host.node.Node;
@@ -44,6 +45,9 @@ final class CallCommands {
 
     private boolean runBatch(Agent agent, long nowNanos) {
         try {
+            if (!node.durability().waits() && node.view().indexed() != null) {
+                var _ = MergingValues.of(agent).flush(agent, nowNanos); // a call announces only written additions
+            }
             for (int i = 0; i < BATCH_MAX && !queue.isEmpty(); i++) {
                 queue.remove().accept(agent.calls(nowNanos));
             }

@@ -50,12 +50,16 @@ public final class CallDocuments {
      * @param id identifies it at this agent
      * @param body the request, if it is UTF-8
      * @param bodyBase64 the request, if it is not
-     * @param caller the id of the calling agent
+     * @param caller the id of the calling agent, or {@code TEAM/JOB} for a caller in a team
      * @param callerName its name, which is only its own word
-     * @param proven whether a pair key proves `caller`
+     * @param proven whether a pair key proves the calling agent, or the gateway that vouches for a team
      * @param timeoutMillis the time until it is cancelled
      * @param clockMillis the agent's monotonic clock at the start of that time, which shows how late the event is read
      * @param traceparent its W3C trace context; absent if it has none
+     * @param tracestate its W3C `tracestate`, up to 512 bytes; absent if it has none
+     * @param baggage its W3C `baggage`, up to 2,048 bytes; absent if it has none
+     * @param team the caller's team; absent if it has none
+     * @param job the name of that team's job, which is only its own word
      */
     public record IncomingCallDocument(
             String id,
@@ -66,19 +70,32 @@ public final class CallDocuments {
             boolean proven,
             long timeoutMillis,
             long clockMillis,
-            @Nullable String traceparent) {
+            @Nullable String traceparent,
+            @Nullable String tracestate,
+            @Nullable String baggage,
+            @Nullable String team,
+            @Nullable String job) {
         static IncomingCallDocument of(Received call, long clockMillis) {
             PartDocument body = PartDocument.of(new StreamPart(call.body(), false));
+            CallOrigin origin = CallOrigin.of(call);
             return new IncomingCallDocument(
                     Encodings.hex(call.id()),
                     body.body,
                     body.bodyBase64,
-                    Encodings.hex(call.caller()),
-                    call.callerName(),
+                    origin.id(),
+                    origin.name(),
                     call.proven(),
                     call.timeoutNanos() / 1_000_000,
                     clockMillis,
-                    call.traceparent().isEmpty() ? null : call.traceparent());
+                    orNull(call.traceparent()),
+                    orNull(call.metadata().tracestate()),
+                    orNull(call.metadata().baggage()),
+                    orNull(origin.team()),
+                    orNull(origin.job()));
+        }
+
+        private static @Nullable String orNull(String text) {
+            return text.isEmpty() ? null : text;
         }
     }
 

@@ -178,7 +178,8 @@ final class CallProgress {
                                 Math.clamp(leftNanos(), 1, CallRequest.TIMEOUT_NANOS_MAX),
                                 runsLeft,
                                 reader != null,
-                                signals.forCallee()));
+                                signals.forCallee(),
+                                spec.metadata()));
             }
         });
     }

@@ -87,6 +87,8 @@ public final class CallRoutes implements Feature {
             new Parameter.Range(0, Integer.MAX_VALUE),
             null);
 
+    private static final List<String> CONTEXT = List.of("traceparent", "tracestate", "baggage");
+
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
     private final Node node;
     private final CallCommands commands;
@@ -177,7 +179,7 @@ public final class CallRoutes implements Feature {
     }
 
     private ApiResponse call(ApiRequest request, boolean streams) throws ApiException {
-        CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.takeBody()));
+        CallSpec spec = CallSpec.of(request, index -> request.header(CONTEXT.get(index)), Bytes.of(request.takeBody()));
         if (!connections.tryAcquire()) {
             throw new ApiException(CALLS, CONNECTIONS_MAX + " requests are waiting for their calls");
         }

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.call;
 
 import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.hierarchical.query.index.ServiceIndex;
+import io.murmur.protocol.call.CallMetadata;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ record CallSpec(
         boolean idempotent,
         boolean waits,
         String traceparent,
+        CallMetadata metadata,
         AtomicReference<Bytes> body) {
     private static final Parameter SERVICE =
             Parameter.query("service", "The service to call. Optional with `agent`, if that serves only one.");
@@ -52,7 +55,8 @@ record CallSpec(
 
     private static final Pattern TRACEPARENT = Pattern.compile("00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}");
 
-    static CallSpec of(ApiRequest request, @Nullable String traceparent, Bytes body) throws ApiException {
+    /** @param context {@code traceparent}, {@code tracestate} and {@code baggage}, by index; null or empty if absent */
+    static CallSpec of(ApiRequest request, IntFunction<@Nullable String> context, Bytes body) throws ApiException {
         String service = Objects.requireNonNullElse(request.text(SERVICE), "");
         String agent = Objects.requireNonNullElse(request.text(AGENT), "");
         List<Where> where = TagRoutes.where(request);
@@ -67,6 +71,11 @@ record CallSpec(
             throw request.beyondLimits("call " + (service.isEmpty() ? "an agent without a service" : service));
         }
         requireSize(body.length());
+        String traceparent = validOrEmpty(context.apply(0));
+        CallMetadata metadata = new CallMetadata(
+                request.caller().hasTeam() ? request.caller().name() : "",
+                traceparent.isEmpty() ? "" : CallMetadata.members(context.apply(1), CallMetadata.TRACESTATE_BYTES_MAX),
+                CallMetadata.members(context.apply(2), CallMetadata.BAGGAGE_BYTES_MAX));
         return new CallSpec(
                 service,
                 agent,
@@ -74,7 +83,8 @@ record CallSpec(
                 request.duration(TIMEOUT),
                 request.choice(IDEMPOTENT).equals("true"),
                 request.choice(WAIT).equals("true"),
-                validOrEmpty(traceparent),
+                traceparent,
+                metadata,
                 new AtomicReference<>(body));
     }
 

@@ -16,9 +16,10 @@ final class FairShare {
     private final Map<Claimant, Claim> claims = new HashMap<>();
     private final Map<Claimant, Integer> running = new HashMap<>();
 
-    record Claimant(long agent, String service, String selector) {
+    /** @param principal the team or job for which the agent calls, or empty */
+    record Claimant(long agent, String principal, String service, String selector) {
         boolean competesWith(Claimant other) {
-            return agent != other.agent
+            return (agent != other.agent || !principal.equals(other.principal))
                     && service.equals(other.service)
                     && (selector.isEmpty() || other.selector.isEmpty() || selector.equals(other.selector));
         }

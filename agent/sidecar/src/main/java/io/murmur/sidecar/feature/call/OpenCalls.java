@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Completed;
+import io.murmur.protocol.call.CallMetadata;
 import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
@@ -75,7 +76,8 @@ public final class OpenCalls implements Observer {
     /** Calls a built-in service at the agent with a name or id. */
     public CompletableFuture<Response> call(
             String service, String agent, Bytes body, Duration timeout, FeatureSignals cause) throws ApiException {
-        CallSpec spec = new CallSpec(service, agent, List.of(), timeout, false, false, "", new AtomicReference<>(body));
+        CallSpec spec = new CallSpec(
+                service, agent, List.of(), timeout, false, false, "", CallMetadata.NONE, new AtomicReference<>(body));
         return call(spec, cause, null).result;
     }
 

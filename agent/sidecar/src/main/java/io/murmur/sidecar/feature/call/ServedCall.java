@@ -4,6 +4,7 @@ import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.PendingParts;
 import io.murmur.protocol.call.StreamPart;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
+import io.murmur.sidecar.trust.access.Team;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,10 @@ final class ServedCall {
 
     ServedCall(Received call, CallSignals signals, long nowNanos) {
         this.id = call.id();
-        this.caller = new FairShare.Claimant(call.caller(), call.service(), call.selector());
+        CallOrigin origin = CallOrigin.of(call);
+        // At a service of others a team counts once, or it could claim a place for each name that it invents.
+        String principal = call.service().startsWith(Team.servicePrefix(origin.team())) ? origin.name() : origin.team();
+        this.caller = new FairShare.Claimant(call.caller(), principal, call.service(), call.selector());
         this.signals = signals;
         this.deadlineNanos = nowNanos + call.timeoutNanos();
     }

@@ -62,7 +62,7 @@ public final class Workers implements Observer {
 
     /** A service of the agent itself. It is called on the event loop, and responds once, from any thread. */
     public interface BuiltIn {
-        void serve(Bytes request, BiConsumer<CallOutcome, Bytes> respond);
+        void serve(Received call, BiConsumer<CallOutcome, Bytes> respond);
     }
 
     /** A worker's place at this agent: its instance of a service, and its calls. */
@@ -307,12 +307,12 @@ public final class Workers implements Observer {
         ServedCall served = new ServedCall(received, CallSignals.serving(recorder, received), nowNanos);
         BuiltIn handler = builtIn.get(received.service());
         if (handler != null) {
-            handler.serve(received.body(), (outcome, body) -> send(served, outcome, body));
+            handler.serve(received, (outcome, body) -> send(served, outcome, body));
             return;
         }
         List<Attachment> matching = matching(received);
         if (matching.isEmpty()) {
-            send(served, CallOutcome.NOT_SERVED, Bytes.utf8(describeServices(received.service())));
+            send(served, CallOutcome.NOT_SERVED, Bytes.utf8(describeServices(received)));
             return;
         }
         int free = 0;
@@ -372,16 +372,16 @@ public final class Workers implements Observer {
         return false;
     }
 
-    private String describeServices(String wanted) {
+    private String describeServices(Received call) {
         if (stopping) {
             return "the agent is stopping";
         }
         Set<String> served = new TreeSet<>(claimed);
         attached.values().stream().filter(each -> !each.draining).forEach(each -> served.add(each.service));
-        if (served.isEmpty()) {
+        if (served.isEmpty() || !call.metadata().principal().isEmpty()) { // a team must not learn other names
             return "no worker is running";
         }
-        return (wanted.isEmpty() ? "name a service" : "that worker is not running") + "; it serves "
+        return (call.service().isEmpty() ? "name a service" : "that worker is not running") + "; it serves "
                 + String.join(", ", served);
     }
 

@@ -7,7 +7,7 @@ import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
-import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.feature.call.CallOrigin;
 import io.murmur.sidecar.feature.call.Worker;
 import io.murmur.sidecar.feature.call.Workers;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
@@ -119,14 +119,20 @@ public final class CallHandlers implements Feature {
 
     private void serve(HandlerSpec handler, Received call) {
         long startNanos = System.nanoTime();
+        CallOrigin origin = CallOrigin.of(call);
         Map<String, String> fields = Map.of(
-                "name", handler.name(),
-                "caller", Encodings.hex(call.caller()),
-                "callerName", call.callerName(),
-                "proven", Boolean.toString(call.proven()),
+                "name",
+                handler.name(),
+                "caller",
+                origin.id(),
+                "callerName",
+                origin.name(),
+                "callerTeam",
+                origin.team(),
+                "proven",
+                Boolean.toString(call.proven()),
                 "timeoutMillis",
-                        Long.toString(
-                                Math.min(call.timeoutNanos(), handler.within().nanos()) / 1_000_000));
+                Long.toString(Math.min(call.timeoutNanos(), handler.within().nanos()) / 1_000_000));
         try {
             CommandRun.Result result = CommandRun.ofCall(handler, Occurrence.of(HandlerTrigger.CALL, fields), call);
             boolean tooLong = result.output().length() > CallRequest.BODY_BYTES_MAX;

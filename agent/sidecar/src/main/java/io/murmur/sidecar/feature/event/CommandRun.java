@@ -39,8 +39,11 @@ final class CommandRun {
      */
     static Result of(HandlerSpec handler, Occurrence occurrence, @Nullable String traceparent)
             throws IOException, InterruptedException {
-        ChildProcess process =
-                start(handler, occurrence, traceparent, occurrence.json().getBytes(StandardCharsets.UTF_8));
+        ChildProcess process = start(
+                handler,
+                occurrence,
+                traceparent == null ? Map.of() : Map.of("TRACEPARENT", traceparent),
+                occurrence.json().getBytes(StandardCharsets.UTF_8));
         CapturedOutput output = CapturedOutput.of(process.output(), false);
         CapturedOutput errors = CapturedOutput.of(process.errors(), false);
         boolean exited = false;
@@ -60,9 +63,14 @@ final class CommandRun {
      */
     static Result ofCall(HandlerSpec handler, Occurrence occurrence, Received call)
             throws IOException, InterruptedException {
-        String traceparent = call.traceparent().isEmpty() ? null : call.traceparent();
-        ChildProcess process =
-                start(handler, occurrence, traceparent, call.body().toArray());
+        Map<String, String> context = Map.of(
+                "TRACEPARENT",
+                call.traceparent(),
+                "TRACESTATE",
+                call.metadata().tracestate(),
+                "BAGGAGE",
+                call.metadata().baggage());
+        ChildProcess process = start(handler, occurrence, context, call.body().toArray());
         long endNanos = System.nanoTime() + handler.within().nanos();
         CapturedOutput errors = CapturedOutput.of(process.errors(), true);
         FutureTask<Bytes> reading = new FutureTask<>(() -> {
@@ -89,14 +97,12 @@ final class CommandRun {
     }
 
     private static ChildProcess start(
-            HandlerSpec handler, Occurrence occurrence, @Nullable String traceparent, byte[] input) throws IOException {
+            HandlerSpec handler, Occurrence occurrence, Map<String, String> context, byte[] input) throws IOException {
         Map<String, String> environment = ChildProcess.environment();
         occurrence.exportTo(environment);
         // the agent's own are those of whatever started it
         environment.keySet().removeAll(List.of("TRACEPARENT", "TRACESTATE", "BAGGAGE"));
-        if (traceparent != null) {
-            environment.put("TRACEPARENT", traceparent);
-        }
+        context.forEach((variable, value) -> environment.compute(variable, (_, _) -> value.isEmpty() ? null : value));
         ChildProcess process = ChildProcess.start(handler.run(), environment, ChildProcess.Streams.PIPE);
         // the input may exceed the pipe's buffer, and a command that never reads it must still time out
         Thread.ofPlatform().name("murmur-input").daemon().start(() -> write(process, input));

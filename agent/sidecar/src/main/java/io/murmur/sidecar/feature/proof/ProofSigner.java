@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.proof;
 
+import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.merkle.Hasher;
@@ -39,7 +40,8 @@ public final class ProofSigner implements Workers.BuiltIn {
     }
 
     @Override
-    public void serve(Bytes key, BiConsumer<CallOutcome, Bytes> respond) {
+    public void serve(Received call, BiConsumer<CallOutcome, Bytes> respond) {
+        Bytes key = call.body();
         long millis = node.wallMillis(node.nowNanos()); // first, so that the state is no older than its time
         View view = node.view();
         String obstacle = obstacle(key, view);

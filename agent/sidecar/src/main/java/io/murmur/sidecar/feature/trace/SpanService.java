@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.trace;
 
 import io.murmur.hierarchical.query.gather.question.Fields;
+import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
@@ -112,14 +113,14 @@ final class SpanService implements Workers.BuiltIn {
 
     /** An empty response means that the buffer is off. */
     @Override
-    public void serve(Bytes body, BiConsumer<CallOutcome, Bytes> respond) {
+    public void serve(Received call, BiConsumer<CallOutcome, Bytes> respond) {
         long receivedNanos = SpanSink.nowNanos();
         if (!limit.tryAcquire(node.nowNanos())) {
             respond.accept(CallOutcome.BUSY, Bytes.NONE);
             return;
         }
         TaskThreads.start(() -> {
-            Response response = read(Request.decode(body), false, receivedNanos);
+            Response response = read(Request.decode(call.body()), false, receivedNanos);
             respond.accept(CallOutcome.OK, response == null ? Bytes.NONE : response.encode());
         });
     }

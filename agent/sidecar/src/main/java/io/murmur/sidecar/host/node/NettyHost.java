@@ -84,6 +84,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     private final Traces traces;
     private final boolean hasDisk;
     final Saves saves;
+    final RecentWrites recent = new RecentWrites();
     final LeadershipListeners leadership = new LeadershipListeners();
     private final ViewPublisher views = new ViewPublisher(leadership);
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
@@ -495,6 +496,16 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     }
 
     @Override
+    public Bytes callNote(long peer) {
+        return recent.noteFor(peer);
+    }
+
+    @Override
+    public void onCallNote(long peer, Bytes note) {
+        recent.onNote(peer, note);
+    }
+
+    @Override
     public boolean provesSenders() {
         return channel.direct().provesSenders();
     }
@@ -577,6 +588,9 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         if (event instanceof Confirmed result) {
             saves.onConfirmed(result);
             return;
+        }
+        if (event instanceof Event.EntryWritten written) {
+            recent.onWritten(written.entry());
         }
         views.onEvent(event);
         observer.event(event);

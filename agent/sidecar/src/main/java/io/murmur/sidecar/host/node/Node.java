@@ -236,6 +236,10 @@ public final class Node implements AutoCloseable {
         return true;
     }
 
+    public ExpectedWrites expectedWrites() {
+        return host.recent.expected;
+    }
+
     public Config config() {
         return config;
     }

@@ -72,6 +72,10 @@ class CallRoutesIT {
                             false,
                             text.timeoutMillis(),
                             text.clockMillis(),
+                            null,
+                            null,
+                            null,
+                            null,
                             null),
                     text);
             assertNull(binary.body());

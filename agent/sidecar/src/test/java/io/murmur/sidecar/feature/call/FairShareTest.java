@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class FairShareTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final Claimant ADA = new Claimant(1, "job", "");
-    private static final Claimant BEN = new Claimant(2, "job", "");
+    private static final Claimant ADA = new Claimant(1, "", "job", "");
+    private static final Claimant BEN = new Claimant(2, "", "job", "");
 
     private final FairShare shares = new FairShare();
 
@@ -25,7 +25,7 @@ class FairShareTest {
         shares.onRefused(BEN, SECOND);
         assertEquals(1, shares.reservedAgainst(ADA, SECOND));
         assertEquals(0, shares.reservedAgainst(BEN, SECOND));
-        assertEquals(0, shares.reservedAgainst(new Claimant(1, "other", ""), SECOND));
+        assertEquals(0, shares.reservedAgainst(new Claimant(1, "", "other", ""), SECOND));
         assertEquals(0, shares.reservedAgainst(ADA, 3 * SECOND));
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.call.CallEvent;
+import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.protocol.call.CallMetadata;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
@@ -272,7 +274,20 @@ class SignedProofIT {
             List<CallOutcome> outcomes = new CopyOnWriteArrayList<>();
             long startNanos = System.nanoTime();
             for (int i = 0; i < 1_000; i++) {
-                signer.serve(Bytes.utf8("k"), (outcome, _) -> outcomes.add(outcome));
+                signer.serve(
+                        new Received(
+                                i,
+                                1,
+                                node.self().address(),
+                                "",
+                                true,
+                                "",
+                                "",
+                                "",
+                                CallMetadata.NONE,
+                                1,
+                                Bytes.utf8("k")),
+                        (outcome, _) -> outcomes.add(outcome));
             }
             long seconds = 2 + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
             Eventually.until(() -> outcomes.size() == 1_000);
