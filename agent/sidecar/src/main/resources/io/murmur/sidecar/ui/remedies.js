@@ -8,6 +8,7 @@ export const REMEDIES = {
   memory: ['Delete unneeded entries, or give all agents more memory (-Xmx in MURMUR_JAVA_OPTS).', ['list']],
   incomplete: ['Give this agent more memory or higher limits, or delete entries at an agent that is ready.', ['doctor']],
   values: ['Start an agent that has the values, or write or delete their keys. If they do not fit, give this agent more memory.', ['doctor']],
+  counters: ['Delete unused counters, and give short-lived ones a TTL.', ['counter']],
   retention: ['Bring back the absent members and groups, forget those that are gone for good, or raise the capacity.', ['members']],
   horizon: ['Give this agent more memory, or delete fewer keys. To accept a short horizon, set gossip.tombstone.', ['doctor']],
   discarded: ['List the values before the deadline. Restore those that were not deleted, and drop the rest.', ['discarded']],

@@ -31,6 +31,7 @@ import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
 import io.murmur.sidecar.feature.watch.Watches;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
+import io.murmur.sidecar.os.health.Trouble;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -267,6 +268,22 @@ public final class CounterRoutes implements Feature {
                 requests.entries().awaitCopies(part.entry(), copies, within);
             }
         }
+    }
+
+    /** Warns before new counters are refused. */
+    @Override
+    public void tick() {
+        int count = node.view().parts().count(ValueKind.COUNTER);
+        if (count < CounterWriter.COUNTERS_MAX * 0.9) {
+            node.troubles().clear(Trouble.COUNTERS, "the swarm has room for counters again");
+            return;
+        }
+        String state = count < CounterWriter.COUNTERS_MAX ? "nearly all" : "all";
+        node.troubles()
+                .raise(
+                        Trouble.COUNTERS,
+                        "the swarm has " + state + " of its " + CounterWriter.COUNTERS_MAX + " counters: list them with"
+                                + " `murmur counter`, delete unused ones, and give short-lived ones a TTL");
     }
 
     /** Puts the last additions into the state that the agent saves when it stops. */

@@ -238,6 +238,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;
             case INCOMPLETE -> AgentTrouble.INCOMPLETE;
             case VALUES -> AgentTrouble.VALUES;
+            case COUNTERS -> AgentTrouble.MEMORY;
             case HORIZON -> AgentTrouble.HORIZON;
             case DISCARDED -> AgentTrouble.DISCARDED;
             case BUFFERS -> AgentTrouble.BUFFERS;

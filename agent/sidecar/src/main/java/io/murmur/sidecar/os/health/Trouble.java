@@ -18,6 +18,8 @@ public enum Trouble {
     INCOMPLETE(false),
     /** The agent lacks large values that no peer supplies, or that do not fit. */
     VALUES(true),
+    /** The swarm has all or nearly all the counters that it may have. */
+    COUNTERS(true),
     /** The swarm is nearly full, and keeps tombstones that an absent member or group lacks. */
     RETENTION(true),
     /** The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. */
