@@ -3,7 +3,7 @@
 import secrets
 from operator import itemgetter
 
-from .._wire import Document, Value, escape, to_bytes, to_json
+from .._wire import Document, Value, duration, escape, extend, to_bytes, to_json
 from ..state import Change, Delete, Field, Put
 from .connection import AsyncConnection
 from .pages import AsyncPages
@@ -17,10 +17,13 @@ class AsyncCounter:
         self._connection = connection
         self._target = f"counters/{escape(name)}"
 
-    async def add(self, amount: int = 1, *, id: str | None = None) -> int:
-        """Returns the new value at this agent, which counts additions with the same `id` once."""
+    async def add(self, amount: int = 1, *, id: str | None = None, ttl: float | None = None) -> int:
+        """Returns the new value at this agent, which counts additions with the same `id` once.
+
+        The counter expires after `ttl` seconds, unless an addition gives it a later deadline.
+        """
         body = to_json(amount=amount, id=secrets.token_urlsafe(12) if id is None else id)
-        return _number(await self._connection.call("POST", self._target, "counted", body))
+        return _number(await self._connection.call("POST", extend(self._target, ttl=duration(ttl)), "counted", body))
 
     async def get(self) -> int:
         return _number(await self._connection.get(self._target))

@@ -4,7 +4,7 @@
 import secrets
 from operator import itemgetter
 
-from .._wire import Document, Value, escape, to_bytes, to_json
+from .._wire import Document, Value, duration, escape, extend, to_bytes, to_json
 from ..state import Change, Delete, Field, Put
 from .connection import Connection
 from .pages import Pages
@@ -18,10 +18,13 @@ class Counter:
         self._connection = connection
         self._target = f"counters/{escape(name)}"
 
-    def add(self, amount: int = 1, *, id: str | None = None) -> int:
-        """Returns the new value at this agent, which counts additions with the same `id` once."""
+    def add(self, amount: int = 1, *, id: str | None = None, ttl: float | None = None) -> int:
+        """Returns the new value at this agent, which counts additions with the same `id` once.
+
+        The counter expires after `ttl` seconds, unless an addition gives it a later deadline.
+        """
         body = to_json(amount=amount, id=secrets.token_urlsafe(12) if id is None else id)
-        return _number(self._connection.call("POST", self._target, "counted", body))
+        return _number(self._connection.call("POST", extend(self._target, ttl=duration(ttl)), "counted", body))
 
     def get(self) -> int:
         return _number(self._connection.get(self._target))

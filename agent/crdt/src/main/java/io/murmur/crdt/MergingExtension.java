@@ -48,6 +48,13 @@ public abstract class MergingExtension implements Extension {
         }
     }
 
+    @Override
+    public final void onAlone(long spreadMillis, long waitMillis) {
+        if (merging != null) {
+            merging.expire(spreadMillis, waitMillis);
+        }
+    }
+
     /** Returns whether this agent acts for the swarm. In a flat one, that is the lasting member with the lowest id. */
     protected boolean leadsSwarm() {
         return local.roster().isFirstLasting(local.id());
@@ -72,7 +79,7 @@ public abstract class MergingExtension implements Extension {
             Part part = Part.read(other);
             return part != null && part.kind().isTagged();
         }
-        return Counter.isLaterShare(one, other);
+        return Counter.isLaterShare(one, other) || Counter.isLaterDeadline(one, other);
     }
 
     @Override

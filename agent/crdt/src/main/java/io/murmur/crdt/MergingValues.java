@@ -1,8 +1,11 @@
 package io.murmur.crdt;
 
 import io.murmur.crdt.counter.AddOutcome;
+import io.murmur.crdt.counter.Addition;
+import io.murmur.crdt.counter.CounterExpirer;
 import io.murmur.crdt.counter.CounterFolder;
 import io.murmur.crdt.counter.CounterWriter;
+import io.murmur.crdt.counter.Deadline;
 import io.murmur.crdt.counter.Fences;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.Parts;
@@ -33,6 +36,8 @@ public final class MergingValues {
 
     /** Null until this agent meets a short share. */
     private @Nullable CounterFolder shortFolder;
+    /** Null until this agent meets a deadline. */
+    private @Nullable CounterExpirer expirer;
     /** Null until the agent meets a part of another kind than a counter. */
     private @Nullable Sweeper sweeper;
 
@@ -65,17 +70,16 @@ public final class MergingValues {
 
     /** Adds to a counter, as {@link CounterWriter#add} describes. */
     public AddOutcome add(Agent agent, long nowNanos, String counter, long amount, @Nullable String id) {
-        return add(agent, nowNanos, counter, amount, id, Long.MAX_VALUE);
+        return add(agent, nowNanos, counter, new Addition(amount, id, Long.MAX_VALUE, 0));
     }
 
-    /** Adds to a counter, unless an attempt since {@code firstNanos} may have counted. */
-    public AddOutcome add(
-            Agent agent, long nowNanos, String counter, long amount, @Nullable String id, long firstNanos) {
+    /** Likewise, for a retry or with a TTL. */
+    public AddOutcome add(Agent agent, long nowNanos, String counter, Addition addition) {
         local.now(nowNanos);
         if (counters == null) {
             counters = new CounterWriter(local, parts());
         }
-        return counters.add(agent, parts(), counter, amount, id, firstNanos);
+        return counters.add(agent, parts(), counter, addition);
     }
 
     /**
@@ -104,10 +108,17 @@ public final class MergingValues {
         }
     }
 
-    /** Folds the shares of ephemeral members when it is this agent's turn. See {@link Extension#onConnected}. */
+    /** Folds the shares of ephemeral members, and deletes expired counters. See {@link Extension#onConnected}. */
     public void onConnected(long spreadMillis, long waitMillis) {
         if (shortFolder != null && shortFolder.isDue(waitMillis)) {
             shortFolder.fold(parts(), spreadMillis, waitMillis);
+        }
+        expire(spreadMillis, waitMillis);
+    }
+
+    void expire(long spreadMillis, long waitMillis) {
+        if (expirer != null) {
+            expirer.expire(parts(), spreadMillis, waitMillis);
         }
     }
 
@@ -120,6 +131,9 @@ public final class MergingValues {
         if (part != null && part.kind() == ValueKind.COUNTER) {
             if (shortFolder == null && CounterFolder.isShort(entry)) {
                 shortFolder = new CounterFolder(local, true);
+            }
+            if (expirer == null && Deadline.millis(Part.read(entry)) > 0) {
+                expirer = new CounterExpirer(local);
             }
             if (Fences.isFenceOrBase(part) && Fences.enforce(local, parts(), part.name(), true) && !fenceTimerSet) {
                 fenceTimerSet = true;

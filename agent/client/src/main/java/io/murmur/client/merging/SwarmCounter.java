@@ -5,6 +5,7 @@ import io.murmur.client.common.Watch;
 import io.murmur.client.internal.Json;
 import io.murmur.client.internal.Request;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.UUID;
 
 /**
@@ -35,9 +36,17 @@ public final class SwarmCounter {
      * @param id up to 256 bytes
      */
     public long add(long amount, String id) {
+        return add(Request.post("counters", name), amount, id);
+    }
+
+    /** Like {@link #add(long, String)}. The counter expires after the TTL, unless an addition gives it a later deadline. */
+    public long add(long amount, String id, Duration ttl) {
+        return add(Request.post("counters", name).with("ttl", ttl.toMillis() + "ms"), amount, id);
+    }
+
+    private long add(Request post, long amount, String id) {
         String body = Json.object().put("amount", amount).put("id", id).toString();
-        return nearest(
-                values.write(Request.post("counters", name).withBody(body).withEffect(Request.Effect.COUNTED)));
+        return nearest(values.write(post.withBody(body).withEffect(Request.Effect.COUNTED)));
     }
 
     /** Returns the value at this agent. */

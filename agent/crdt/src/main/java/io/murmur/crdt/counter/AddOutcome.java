@@ -17,6 +17,9 @@ public sealed interface AddOutcome {
     /** The first attempt of this retry may have counted: the agent has lost its id since, or is a job and was cut off. */
     record Unknown() implements AddOutcome {}
 
+    /** The counter has passed its deadline, and is not deleted yet. */
+    record Expired() implements AddOutcome {}
+
     /** The name belongs to a value of another kind. */
     record WrongKind(ValueKind kind) implements AddOutcome {}
 

@@ -23,6 +23,7 @@ public final class Counter {
     private final Map<Long, Share> subtotals = new LinkedHashMap<>(0);
 
     private final List<Part> subtotalled = new ArrayList<>();
+    private @Nullable Part deadline;
     private long subtotalledMillis;
     private Base base = Base.NONE;
     private long foldedMillis;
@@ -66,6 +67,12 @@ public final class Counter {
                 && first.total().additions() > second.total().additions();
     }
 
+    /** Returns whether two entries of one key are deadlines, and the first is later. */
+    public static boolean isLaterDeadline(Entry one, Entry other) {
+        long second = Deadline.millis(Part.read(other));
+        return second > 0 && Deadline.millis(Part.read(one)) > second;
+    }
+
     static @Nullable Share share(Entry entry) {
         Part part = Part.read(entry);
         return part != null && part.kind() == ValueKind.COUNTER ? Share.read(part) : null;
@@ -83,6 +90,8 @@ public final class Counter {
         } else if (base.equals(folded)) {
             parts.add(part);
             total = total.plus(base.total());
+        } else if (Deadline.millis(part) > 0) {
+            deadline = part;
         } else if (share != null || folded != null) { // anything else may be of a later release
             obsolete.add(part);
         }
@@ -125,7 +134,13 @@ public final class Counter {
 
     /** Returns all parts. The obsolete ones come first, because they would count again without the base. */
     public Stream<Part> inOrderOfDeletion() {
-        return Stream.of(subtotalled, obsolete, parts).flatMap(List::stream);
+        return Stream.concat(
+                Stream.of(subtotalled, obsolete, parts).flatMap(List::stream), Stream.ofNullable(deadline));
+    }
+
+    /** Returns the part that says when the counter expires, or null. */
+    public @Nullable Part deadline() {
+        return deadline;
     }
 
     Base base() {

@@ -22,7 +22,7 @@ public final class CounterFolder {
     private static final int BATCH_MAX = 64;
 
     /** The waits, and the age of a base before it replaces anything, are this fraction of the retention. */
-    private static final int STEPS = 8;
+    static final int STEPS = 8;
 
     private static final long NOT_WAITING = Long.MIN_VALUE;
 

@@ -4,6 +4,8 @@ import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.Parts;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.agent.BatchOutcome;
+import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.host.AgentContext;
@@ -68,13 +70,13 @@ public final class CounterWriter {
     }
 
     /**
-     * Adds an amount, which may be negative. The time of the input must be set.
+     * Adds to a counter. The time of the input must be set.
      *
      * @param parts the index of the agent's state
-     * @param id null, or a text under which this addition counts only once at this agent
-     * @param firstNanos for a retry, a time before its first attempt; otherwise {@link Long#MAX_VALUE}
      */
-    public AddOutcome add(Agent agent, Parts parts, String name, long amount, @Nullable String id, long firstNanos) {
+    public AddOutcome add(Agent agent, Parts parts, String name, Addition addition) {
+        long amount = addition.amount();
+        String id = addition.id();
         ValueKind other = parts.otherKind(ValueKind.COUNTER, name);
         if (other != null) {
             return new AddOutcome.WrongKind(other);
@@ -95,28 +97,39 @@ public final class CounterWriter {
             boolean late = agent.confirmations(local.nowNanos()).wasLateSince(receipts.shortNanos(receipt));
             return late ? new AddOutcome.Unknown() : new AddOutcome.Repeated(own.total());
         }
-        if (!receipts.isCompleteSince(firstNanos)) {
+        if (!receipts.isCompleteSince(addition.firstNanos())) {
             return new AddOutcome.Unknown();
         }
         if (overflows(own.total().sum(), amount)) {
             return new AddOutcome.Exceeded(AddOutcome.Limit.RANGE);
         }
-        return append(agent, parts, own, amount, receipt);
+        return append(agent, parts, own, addition, receipt);
     }
 
-    private AddOutcome append(Agent agent, Parts parts, OwnShare own, long amount, @Nullable Receipt receipt) {
+    private AddOutcome append(Agent agent, Parts parts, OwnShare own, Addition addition, @Nullable Receipt receipt) {
         String name = own.name();
+        long deadline = Deadline.millis(parts, name);
+        if (deadline > 0 && deadline <= local.wallMillis()) {
+            return new AddOutcome.Expired();
+        }
         Share open = own.openAt(versionMillis());
         Share share = open == null ? newShare(agent, own) : open;
         if (open == null && isFull(parts, name, share.endMillis())) {
             return new AddOutcome.Exceeded(AddOutcome.Limit.SHARES);
         }
-        Total total = own.total().plus(amount);
-        Share next = share.plus(amount, receipt);
+        Total total = own.total().plus(addition.amount());
+        Share next = share.plus(addition.amount(), receipt);
+        // whole seconds, so that most additions to a busy counter need not extend it
+        long wanted =
+                addition.ttlMillis() == 0 ? 0 : Math.ceilDiv(local.wallMillis() + addition.ttlMillis(), 1_000) * 1_000;
+        EntryDraft extension = wanted > deadline ? Deadline.draft(name, wanted) : null;
         // A full agent accepts only a replacement of the same length.
-        if (open != null && open.receipts().size() == next.receipts().size() && mayCoalesce(agent, name, own)) {
+        if (extension == null
+                && open != null
+                && open.receipts().size() == next.receipts().size()
+                && mayCoalesce(agent, name, own)) {
             coalesce(name, own, next);
-        } else if (write(agent, name, own, next) instanceof Outcome.Rejected(WriteRejection reason)) {
+        } else if (write(agent, name, own, next, extension) instanceof WriteRejection reason) {
             return new AddOutcome.Rejected(reason);
         }
         if (receipt != null) {
@@ -182,19 +195,32 @@ public final class CounterWriter {
         }
     }
 
-    private Outcome write(Agent agent, String name, OwnShare own, Share next) {
+    /** Returns why nothing was written, or null. */
+    private @Nullable WriteRejection write(
+            Agent agent, String name, OwnShare own, Share next, @Nullable EntryDraft extension) {
         if (unwritten.containsKey(name)) {
             flush(agent); // the next share may be a new one, which lacks these additions
         }
-        Outcome outcome = agent.put(local.nowNanos(), next.key(name), next.value(), Scope.SWARM);
-        if (outcome instanceof Outcome.Written) {
+        WriteRejection rejection = put(agent, name, next, extension);
+        if (rejection == null) {
             own.update(next);
             own.written(local.nowNanos());
             if (shares.put(name, own) == null && shares.size() > 2 * COUNTERS_MAX) { // most names are deleted
                 shares.values().removeIf(old -> !unwritten.containsKey(old.name()));
             }
         }
-        return outcome;
+        return rejection;
+    }
+
+    private @Nullable WriteRejection put(Agent agent, String name, Share share, @Nullable EntryDraft extension) {
+        if (extension == null) {
+            Outcome outcome = agent.put(local.nowNanos(), share.key(name), share.value(), Scope.SWARM);
+            return outcome instanceof Outcome.Rejected rejected ? rejected.reason() : null;
+        }
+        EntryDraft draft =
+                new EntryDraft(Bytes.of(share.key(name)), new EntryDraft.Value(Bytes.of(share.value())), Scope.SWARM);
+        BatchOutcome outcome = agent.write(local.nowNanos(), List.of(extension, draft));
+        return outcome instanceof BatchOutcome.Rejected rejected ? rejected.reason() : null;
     }
 
     /** Writes all acknowledged additions now, and returns whether there were any. The time must be set. */

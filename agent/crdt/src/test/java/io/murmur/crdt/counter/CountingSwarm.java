@@ -56,7 +56,15 @@ final class CountingSwarm {
         AddOutcome[] outcome = new AddOutcome[1];
         swarm.act(
                 index,
-                agent -> outcome[0] = MergingValues.of(agent).add(agent, swarm.nowNanos(), "jobs", 1, id, firstNanos));
+                agent -> outcome[0] = MergingValues.of(agent)
+                        .add(agent, swarm.nowNanos(), "jobs", new Addition(1, id, firstNanos, 0)));
+        return outcome[0];
+    }
+
+    AddOutcome addWithTtl(int index, String name, long amount, long ttlSeconds) {
+        Addition addition = new Addition(amount, null, Long.MAX_VALUE, ttlSeconds * 1_000);
+        AddOutcome[] outcome = new AddOutcome[1];
+        swarm.act(index, agent -> outcome[0] = MergingValues.of(agent).add(agent, swarm.nowNanos(), name, addition));
         return outcome[0];
     }
 

@@ -154,6 +154,9 @@ final class Retention {
                 && !local.self().ephemeral()) {
             long completeMillis = Math.min(local.wallMillis(), gossip.sync().completeMillis());
             gossip.extension().onConnected(completeMillis - waitMillis, waitMillis);
+        } else if (settlement.isAloneFor(waitMillis * NANOS_PER_MILLI)
+                && gossip.sync().isComplete()) {
+            gossip.extension().onAlone(local.wallMillis() - waitMillis, waitMillis);
         }
     }
 

@@ -149,6 +149,15 @@ final class Settlement {
                 || (sync.isOnlyLasting() && isRunningFor(nanos) && local.nowNanos() - absentNanos >= nanos);
     }
 
+    /** Returns whether this lasting agent is the whole swarm, and has missed nobody for some time. */
+    boolean isAloneFor(long nanos) {
+        return local.peers() == 0
+                && !local.self().ephemeral()
+                && !gossip.extension().hasOtherGroups()
+                && isRunningFor(nanos)
+                && local.nowNanos() - absentNanos >= nanos;
+    }
+
     /**
      * Returns whether old writes may settle although a member is absent. The agent must be in sync. One without peers
      * never is, so it may stop waiting when its room is short.

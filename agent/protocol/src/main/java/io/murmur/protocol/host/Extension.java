@@ -166,6 +166,9 @@ public interface Extension {
      */
     default void onConnected(long spreadMillis, long waitMillis) {}
 
+    /** Called instead of {@link #onConnected} at a lasting agent that has met no peer, and misses none. */
+    default void onAlone(long spreadMillis, long waitMillis) {}
+
     /** Returns whether the agent has been cut off for longer than an election takes, or knows of a lost group. */
     default boolean isPartitioned() {
         return false;

@@ -23,7 +23,17 @@ import picocli.CommandLine;
 class RemediesTest {
     /** These only show something. */
     static final List<String> DIAGNOSTIC = List.of(
-            "health", "doctor", "members", "tree", "list", "discarded", "keys", "capacity", "voters", "ledger status", "counter");
+            "health",
+            "doctor",
+            "members",
+            "tree",
+            "list",
+            "discarded",
+            "keys",
+            "capacity",
+            "voters",
+            "ledger status",
+            "counter");
 
     private static final Pattern REPORTS =
             Pattern.compile("\\.raise\\(|findings\\.add|notes\\.add|LedgerTrouble\\.Cause");

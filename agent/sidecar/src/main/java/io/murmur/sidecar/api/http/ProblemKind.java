@@ -110,6 +110,7 @@ public enum ProblemKind {
     SERVICES(429, "Too many services", "The agent already has 64 services."),
     OVERFLOW(409, "The counter would overflow", "The addition would take the counter beyond a signed 64-bit integer."),
     ID_REUSED(409, "The id has been used", "The agent has counted an addition with this id and another amount."),
+    COUNTER_EXPIRED(409, "The counter has expired", "Its TTL has ended, and it is not deleted yet. Nothing was added."),
     COUNTERS(
             429,
             "A limit of counters is reached",

@@ -59,14 +59,22 @@ public final class CounterCommand extends ValueCommand {
                         "For a retry: the time since the first attempt. Exits with 3 if the agent may have lost its id.")
         private @Nullable String age;
 
+        @Option(
+                names = "--ttl",
+                paramLabel = "TIME",
+                description = "Delete the counter after this time, unless an addition gives it a later deadline.")
+        private @Nullable String ttl;
+
         @Mixin
         private CopiesOptions copies = new CopiesOptions();
 
         @Override
         public Integer call() {
             String retry = age == null ? "" : "&age=" + Client.escaped(age);
+            String expiry = ttl == null ? "" : "&ttl=" + Client.escaped(ttl);
             String response = client().post(
-                            path() + "?" + copies.parameter() + retry, Json.bytes(new AdditionDocument(amount, id)));
+                            path() + "?" + copies.parameter() + retry + expiry,
+                            Json.bytes(new AdditionDocument(amount, id)));
             show(response, AddedDocument.class, (added, out) -> out.println(added.value()));
             return 0;
         }

@@ -4,6 +4,7 @@ import io.murmur.crdt.MergingValues;
 import io.murmur.crdt.ValueChange;
 import io.murmur.crdt.ValueWriter;
 import io.murmur.crdt.counter.AddOutcome;
+import io.murmur.crdt.counter.Addition;
 import io.murmur.crdt.counter.Counter;
 import io.murmur.crdt.counter.CounterWriter;
 import io.murmur.crdt.part.Part;
@@ -38,7 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** The routes of counters. */
 public final class CounterRoutes implements Feature {
@@ -55,6 +56,13 @@ public final class CounterRoutes implements Feature {
             "For a retry with an `id`: the time since the first attempt. The agent refuses it if it may have lost that id.",
             Duration.ZERO,
             Duration.ofDays(365),
+            null);
+
+    private static final Parameter TTL = Parameter.duration(
+            "ttl",
+            "The counter expires after this time, from `1s` to `3650d`, unless an addition gives it a later deadline.",
+            Duration.ofSeconds(1),
+            Duration.ofDays(3_650),
             null);
 
     private final MergingRequests requests;
@@ -85,7 +93,7 @@ public final class CounterRoutes implements Feature {
                 Route.post(PATH, this::add)
                         .readsState()
                         .summary("Adds a positive or negative amount to a counter.")
-                        .parameters(Parameter.COPIES, Parameter.WITHIN, AGE)
+                        .parameters(Parameter.COPIES, Parameter.WITHIN, AGE, TTL)
                         .requestBody(AdditionDocument.class)
                         .responds(AddedDocument.class)
                         .writesEntries()
@@ -93,6 +101,7 @@ public final class CounterRoutes implements Feature {
                                 ProblemKind.WRONG_KIND,
                                 ProblemKind.OVERFLOW,
                                 ProblemKind.ID_REUSED,
+                                ProblemKind.COUNTER_EXPIRED,
                                 ProblemKind.OUTCOME_UNKNOWN,
                                 ProblemKind.COUNTERS),
                 Route.delete(PATH, this::delete)
@@ -168,7 +177,9 @@ public final class CounterRoutes implements Feature {
         AdditionDocument addition = addition(request.body());
         int copies = request.number(Parameter.COPIES);
         Duration within = request.duration(Parameter.WITHIN);
-        AddedDocument added = add(name, addition.amount(), addition.id(), firstNanos(request, addition));
+        long ttlMillis = request.text(TTL) == null ? 0 : request.duration(TTL).toMillis();
+        AddedDocument added =
+                add(name, new Addition(addition.amount(), addition.id(), firstNanos(request, addition), ttlMillis));
         try {
             if (node.durability().waits()) {
                 AgentCalls.await(node.synced());
@@ -211,7 +222,7 @@ public final class CounterRoutes implements Feature {
         }
     }
 
-    private AddedDocument add(String name, long amount, @Nullable String id, long firstNanos) throws ApiException {
+    private AddedDocument add(String name, Addition addition) throws ApiException {
         MergingOutcome result = MergingOutcome.REFUSED;
         try {
             AgentCalls.requireAdmitted(node);
@@ -221,7 +232,7 @@ public final class CounterRoutes implements Feature {
                             PartKey.of(ValueKind.COUNTER, name, new byte[0]),
                             1,
                             0,
-                            (agent, now) -> MergingValues.of(agent).add(agent, now, name, amount, id, firstNanos))));
+                            (agent, now) -> MergingValues.of(agent).add(agent, now, name, addition))));
             result = MergingOutcome.APPLIED;
             return added;
         } finally {
@@ -241,6 +252,10 @@ public final class CounterRoutes implements Feature {
                         ProblemKind.OUTCOME_UNKNOWN,
                         "this retry added nothing to " + name
                                 + ", because the agent no longer knows whether the first attempt counted");
+            case AddOutcome.Expired _ ->
+                throw new ApiException(
+                        ProblemKind.COUNTER_EXPIRED,
+                        "nothing was added to " + name + "; retry in a minute, or delete it to start again at once");
             case AddOutcome.WrongKind(ValueKind actual) ->
                 throw MergingRequests.wrongKind(ValueKind.COUNTER, name, actual);
             case AddOutcome.Exceeded(AddOutcome.Limit limit) -> throw new ApiException(exceeded(name, limit));
@@ -263,7 +278,9 @@ public final class CounterRoutes implements Feature {
 
     /** Waits for all parts by this agent, because a repeated addition may be in a share of an earlier run. */
     private void awaitCopies(String name, int copies, Duration within) throws ApiException {
-        for (Part part : Counter.read(currentView(name).parts(), name).parts()) {
+        Counter counter = Counter.read(currentView(name).parts(), name);
+        for (Part part : Stream.concat(counter.parts().stream(), Stream.ofNullable(counter.deadline()))
+                .toList()) {
             if (part.entry().owner() == node.self().id()) {
                 requests.entries().awaitCopies(part.entry(), copies, within);
             }
