@@ -58,6 +58,42 @@ class SpanBufferProperties {
     }
 
     @Property
+    void aGuestsSpanKeepsItsAge(@ForAll @IntRange(min = 990, max = 1_010) int age) {
+        AtomicLong clock = new AtomicLong();
+        SpanBuffer job = new SpanBuffer(1 << 20, RETENTION, clock::get);
+        SpanBuffer keeper = new SpanBuffer(1 << 20, RETENTION, clock::get);
+        job.add(TRACE, span(1, 1));
+        clock.set(600);
+        keeper.keep(7, "job", 0, 0, job.latest(1 << 20));
+
+        clock.set(age);
+        keeper.expire();
+
+        assertEquals(age < RETENTION, keeper.has(TRACE));
+    }
+
+    @Property
+    void guestsShareTheSizeAndLeaveHalfToTheAgent(@ForAll @Size(max = 30) List<@IntRange(max = 30) Integer> counts) {
+        SpanBuffer keeper = new SpanBuffer(20_000, RETENTION, () -> 0);
+        for (int id = 1; id <= 7; id++) {
+            keeper.add(TRACE, span(id, 1_000));
+        }
+        for (int count : counts) {
+            SpanBuffer job = new SpanBuffer(1 << 20, RETENTION, () -> 0);
+            for (int id = 1; id <= count; id++) {
+                job.add(TRACE, span(id, 1_000));
+            }
+            keeper.keep(count, "job", 0, 0, job.latest(1 << 20));
+        }
+
+        assertEquals(7, keeper.spans(TRACE).size());
+        assertTrue(keeper.guests(TRACE).stream()
+                        .mapToInt(guest -> guest.buffer().spans(TRACE).size())
+                        .sum()
+                <= 13);
+    }
+
+    @Property
     void aSpanExpiresAfterTheRetention(@ForAll @IntRange(min = 990, max = 1_010) int age) {
         AtomicLong clock = new AtomicLong();
         SpanBuffer buffer = new SpanBuffer(1 << 20, RETENTION, clock::get);

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The calls that this agent's applications make. Thread-safe. */
 public final class OpenCalls implements Observer {
+    /** The only service that an agent still calls after it has drained its calls. */
+    public static final String SPAN_HANDOVER = "murmur/spans/keep";
+
     /** What a call is counted as besides its body. */
     private static final int CALL_BYTES = 1_024;
 
@@ -97,7 +100,7 @@ public final class OpenCalls implements Observer {
         if (lifecycle == Lifecycle.SILENT) {
             throw new ApiException(AgentCalls.duplicateIdentity());
         }
-        if (lifecycle.leaving() || agent.stopping.get()) {
+        if (lifecycle.leaving() || (agent.stopping.get() && !spec.service().equals(SPAN_HANDOVER))) {
             throw new ApiException(leaving());
         }
         if (open.size() >= OPEN_MAX) {

@@ -16,6 +16,7 @@ import io.murmur.sidecar.os.transport.WallClock;
 import io.murmur.telemetry.recent.SpanBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An agent's buffer of spans: fills it, expires it and erases it. Thread-safe. */
@@ -71,6 +72,21 @@ public final class RecentSpans implements Feature {
     @Override
     public void tick() {
         var _ = current();
+    }
+
+    /** Returns the version of the last erasure that the buffer has had. */
+    synchronized long erased() {
+        return erased;
+    }
+
+    /** Keeps a guest's spans, unless the buffer is off or they have missed an erasure. May block. */
+    synchronized boolean keep(long guestErased, Consumer<SpanBuffer> keep) {
+        SpanBuffer now = current();
+        if (now == null || guestErased < erasure()) {
+            return false;
+        }
+        keep.accept(now);
+        return true;
     }
 
     boolean isOn() {

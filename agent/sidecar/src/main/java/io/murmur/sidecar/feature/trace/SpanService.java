@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.trace;
 import io.murmur.hierarchical.query.gather.question.Fields;
 import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
@@ -16,6 +17,7 @@ import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.telemetry.recent.BufferedSpan;
 import io.murmur.telemetry.recent.SpanBuffer;
 import io.murmur.telemetry.trace.SpanSink;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -29,6 +31,7 @@ final class SpanService implements Workers.BuiltIn {
     /** Leaves room in a response for the resource. */
     static final int BYTES_MAX = 768 << 10;
 
+    private static final int GUEST_HEADER_BYTES_MAX = 18 + Member.NAME_BYTES_MAX;
     private static final int PER_SECOND = 50;
 
     private final Node node;
@@ -62,6 +65,7 @@ final class SpanService implements Workers.BuiltIn {
      * @param startedNanos when the agent started
      * @param completeSinceNanos the agent has lost no span that ended later
      * @param omitted the spans that did not fit
+     * @param guests the parts of agents that have left their spans here; their clocks are compared with this agent's
      */
     record Response(
             long receivedNanos,
@@ -71,7 +75,8 @@ final class SpanService implements Workers.BuiltIn {
             long group,
             int omitted,
             Map<String, Object> resource,
-            List<BufferedSpan> spans) {
+            List<BufferedSpan> spans,
+            List<AgentSpans> guests) {
 
         Bytes encode() {
             RecordWriter to = new RecordWriter()
@@ -81,13 +86,28 @@ final class SpanService implements Workers.BuiltIn {
                     .u64(completeSinceNanos);
             BufferedSpan.write(to.u64(group).u32(omitted), resource).u16(spans.size());
             spans.forEach(span -> span.write(to));
+            if (!guests.isEmpty()) {
+                to.u16(guests.size());
+                for (AgentSpans guest : guests) {
+                    to.u64(guest.id())
+                            .text(guest.name())
+                            .u64(guest.aheadNanos())
+                            .bytes(guest.response().encode());
+                }
+            }
             return to.toBytes();
         }
 
         /** Returns null if the response is malformed. */
         static @Nullable Response decode(Bytes bytes) {
             RecordReader from = new RecordReader(bytes);
-            Response response = new Response(
+            Response response = read(from, true);
+            var _ = from.bytes(from.remaining()); // later releases may append fields
+            return from.isComplete() ? response : null;
+        }
+
+        private static Response read(RecordReader from, boolean withGuests) {
+            return new Response(
                     time(from),
                     time(from),
                     time(from),
@@ -95,14 +115,22 @@ final class SpanService implements Workers.BuiltIn {
                     from.u64(),
                     Fields.count(from),
                     BufferedSpan.readAttributes(from),
-                    from.list(from.u16(), BufferedSpan::read));
-            var _ = from.bytes(from.remaining()); // later releases may append fields
-            return from.isComplete() ? response : null;
+                    from.list(from.u16(), BufferedSpan::read),
+                    withGuests && from.remaining() >= Short.BYTES
+                            ? from.list(from.u16(), Response::readGuest)
+                            : List.of());
         }
 
-        private static long time(RecordReader from) {
-            return Math.clamp(from.u64(), 0, BufferedSpan.NANOS_MAX);
+        private static AgentSpans readGuest(RecordReader from) {
+            long id = from.u64();
+            String name = from.text(Member.NAME_BYTES_MAX);
+            long aheadNanos = Math.clamp(from.u64(), -BufferedSpan.NANOS_MAX / 2, BufferedSpan.NANOS_MAX / 2);
+            return new AgentSpans(id, name, read(from, false), aheadNanos);
         }
+    }
+
+    static long time(RecordReader from) {
+        return Math.clamp(from.u64(), 0, BufferedSpan.NANOS_MAX);
     }
 
     SpanService(Node node, RecentSpans recent, Supplier<List<Route>> routes) {
@@ -132,14 +160,36 @@ final class SpanService implements Workers.BuiltIn {
         if (buffer == null) {
             return null;
         }
-        long group = RecentGathers.groupOf(node);
+        RecordWriter own = new RecordWriter();
+        buffer.spans(request.trace).forEach(span -> span.write(own));
+        long left = Math.min(request.bytesMax, BYTES_MAX) - (long) own.length();
+        List<AgentSpans> guests = new ArrayList<>();
+        for (SpanBuffer.Guest guest : buffer.guests(request.trace)) {
+            Request rest = new Request(request.trace, request.role, request.group, (int) Math.max(left, 0));
+            Response part = part(rest, false, guest.buffer(), guest.group(), 0, guest.aheadNanos(), List.of());
+            if (!part.spans.isEmpty()) {
+                guests.add(new AgentSpans(guest.id(), guest.name(), part, guest.aheadNanos()));
+                left -= GUEST_HEADER_BYTES_MAX + part.encode().length();
+            }
+        }
+        return part(request, local, buffer, RecentGathers.groupOf(node), receivedNanos, 0, guests);
+    }
+
+    private Response part(
+            Request request,
+            boolean local,
+            SpanBuffer buffer,
+            long group,
+            long receivedNanos,
+            long aheadNanos,
+            List<AgentSpans> guests) {
         List<BufferedSpan> all =
                 redact(buffer.spans(request.trace), new SpanReader(request.role, local, request.group == group));
         RecordWriter size = new RecordWriter();
         List<BufferedSpan> fitting = all.stream()
                 .takeWhile(span -> span.write(size).length() <= Math.min(request.bytesMax, BYTES_MAX))
                 .toList();
-        long nowNanos = SpanSink.nowNanos();
+        long nowNanos = SpanSink.nowNanos() + aheadNanos;
         return new Response(
                 receivedNanos,
                 nowNanos,
@@ -148,7 +198,8 @@ final class SpanService implements Workers.BuiltIn {
                 group,
                 all.size() - fitting.size(),
                 fitting.isEmpty() ? Map.of() : buffer.resource(),
-                fitting);
+                fitting,
+                guests);
     }
 
     List<BufferedSpan> redact(List<BufferedSpan> spans, SpanReader reader) {

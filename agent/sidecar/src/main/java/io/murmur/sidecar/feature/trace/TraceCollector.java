@@ -94,13 +94,28 @@ final class TraceCollector {
             pause(PAUSE);
             ask(unreached().stream().map(AgentSpans::id).map(asked::get).toList());
         }
+        addGuests();
         List<AgentSpans> withSpans = received.values().stream()
                 .filter(agent -> !agent.spans().isEmpty())
                 .toList();
         addGaps(withSpans);
         Map<String, String> names = new HashMap<>();
+        withSpans.forEach(agent -> names.put(Encodings.hex(agent.id()), agent.name()));
         asked.forEach((id, member) -> names.put(Encodings.hex(id), member.name()));
         return new Trace(request.trace(), withSpans, members, names, gaps.documents());
+    }
+
+    /** Adds the spans that jobs have handed over. No agent can speak for one that was asked. */
+    private void addGuests() {
+        for (AgentSpans keeper : List.copyOf(received.values())) {
+            for (AgentSpans guest : keeper.response().guests()) {
+                if (!asked.containsKey(guest.id()) && !received.containsKey(guest.id())) {
+                    long aheadNanos = keeper.aheadNanos() + guest.aheadNanos();
+                    received.put(guest.id(), new AgentSpans(guest.id(), guest.name(), guest.response(), aheadNanos));
+                    members++;
+                }
+            }
+        }
     }
 
     private static void pause(Duration time) throws ApiException {
@@ -240,7 +255,7 @@ final class TraceCollector {
         return span.name().equals("create") && !span.failed();
     }
 
-    /** Names the peers of spans that are no longer members, such as a job that has finished. */
+    /** Names the peers of spans that are no longer members, and have not handed their own over. */
     private void addDeparted(List<AgentSpans> withSpans) {
         withSpans.stream()
                 .flatMap(agent -> agent.spans().stream())
@@ -248,7 +263,7 @@ final class TraceCollector {
                 .filter(peer -> peer != null && peer.matches("[0-9a-f]{16}"))
                 .map(HexFormat::fromHexDigitsToLong)
                 .distinct()
-                .filter(id -> !listed.isEmpty() && !listed.contains(id))
+                .filter(id -> !listed.isEmpty() && !listed.contains(id) && !received.containsKey(id))
                 .forEach(id -> {
                     Member known = node.view().roster().find(id);
                     gaps.add(Kind.LEFT, known == null ? Encodings.hex(id) : known.name());

@@ -59,6 +59,7 @@ public final class TraceRoutes implements Feature {
     private final OpenCalls calls;
     private final RecentSpans recent;
     private final SpanService service;
+    private final SpanHandover handover;
     private final Semaphore fetches = new Semaphore(FETCHES_MAX, true);
 
     /**
@@ -72,6 +73,15 @@ public final class TraceRoutes implements Feature {
         this.recent = recent;
         this.service = new SpanService(node, recent, api);
         workers.serve(SpanService.NAME, service);
+        this.handover = new SpanHandover(node, calls, recent, service);
+        workers.serve(OpenCalls.SPAN_HANDOVER, handover);
+    }
+
+    @Override
+    public void leave() {
+        if (node.self().ephemeral()) {
+            handover.give();
+        }
     }
 
     @Override

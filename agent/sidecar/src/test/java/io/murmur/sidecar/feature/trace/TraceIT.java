@@ -245,6 +245,63 @@ class TraceIT {
     }
 
     @Test
+    void aJobsSpansOutliveItAndAreRedactedAndErasedLikeOthers() throws Exception {
+        start("{}", "{}", "{ephemeral: true}");
+        send(swarm.agent(2), "PUT", "/v1/entries/plan", "traceparent", PARENT);
+        send(swarm.agent(2), "PUT", "/v1/entries/secret?scope=agent", "traceparent", PARENT);
+        Eventually.until(() -> gaps(waterfall(swarm.agent(0), "")).isEmpty());
+
+        swarm.leave(swarm.agent(2));
+
+        for (int reader = 0; reader < 2; reader++) {
+            Sidecar agent = swarm.agent(reader);
+            Eventually.read(() -> gaps(waterfall(agent, "")), List::isEmpty);
+            String shown = swarm.at(reader, "trace", TRACE).expect(0);
+            assertHas("^agent-2 +PUT /v1/entries/plan ", shown);
+            assertHas("spans at 3 of 3 agents", shown);
+            assertFalse(Requests.to(agent).get("/v1/traces/" + TRACE).body().contains("secret"));
+        }
+        RecentSpans.eraseEverywhere(swarm.node(0));
+        Eventually.until(
+                () -> Requests.to(swarm.agent(0)).get("/v1/traces/" + TRACE).statusCode() == 404);
+    }
+
+    @Test
+    void spansThatMissedAnErasureAreRefused() throws Exception {
+        start("{}");
+        RecentSpans.eraseEverywhere(swarm.node(0));
+        RecentSpans recent = swarm.agent(0).feature(RecentSpans.class);
+
+        Eventually.until(() -> !recent.keep(0, _ -> {}));
+        assertTrue(recent.keep(recent.erased(), _ -> {}));
+    }
+
+    @Test
+    void aJobLeavesCleanlyIfItsSpansAreRefused() throws Exception {
+        start("telemetry: {traceBuffer: 0}", "{ephemeral: true}");
+        send(swarm.agent(1), "PUT", "/v1/entries/plan", "traceparent", PARENT);
+
+        assertTrue(swarm.agent(1).leave());
+    }
+
+    @Test
+    @Tag("thorough")
+    void everyJobOfATreeFindsALastingMember() throws Exception {
+        swarm.startTree(6, agent -> agent == 0 ? "{}" : "{ephemeral: true}");
+        Sidecar job = swarm.groups().stream()
+                .filter(group -> !group.contains(swarm.agent(0)))
+                .findFirst()
+                .orElseThrow()
+                .getLast();
+        String name = job.node().self().name();
+        send(job, "PUT", "/v1/entries/plan", "traceparent", PARENT);
+
+        swarm.leave(job);
+
+        Eventually.read(() -> swarm.at(0, "trace", TRACE).out(), shown -> shown.matches("(?s).*" + name + " +PUT .*"));
+    }
+
+    @Test
     void anAgentThatJoinsLaterIsNoSlowStep() throws Exception {
         start("{}");
         send(swarm.agent(0), "PUT", "/v1/entries/key", "traceparent", PARENT);

@@ -52,7 +52,7 @@ class WaterfallProperties {
     }
 
     private static SpanService.Response response(long receivedNanos, long sentNanos, List<BufferedSpan> own) {
-        return new SpanService.Response(receivedNanos, sentNanos, 0, 0, 0, 0, Map.of(), own);
+        return new SpanService.Response(receivedNanos, sentNanos, 0, 0, 0, 0, Map.of(), own, List.of());
     }
 
     /** The parents are arbitrary, as a lying agent's may be: missing, repeated, in cycles and in long chains. */
