@@ -34,6 +34,12 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`leaving`: The agent is leaving."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/entries:
@@ -144,7 +150,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -211,7 +217,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/entries/{key}:
@@ -407,7 +413,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -502,7 +508,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/proofs/{key}:
@@ -961,7 +967,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets/{set}/watch:
@@ -1135,7 +1141,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -1207,7 +1213,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps:
@@ -1351,7 +1357,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}/watch:
@@ -1532,7 +1538,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -1604,7 +1610,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maxima:
@@ -1752,7 +1758,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maxima/{maximum}/watch:
@@ -1938,7 +1944,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/minima/{minimum}/watch:
@@ -2087,6 +2093,12 @@ paths:
           description: "For a retry with an `id`: the time since the first attempt. The agent refuses it if it may have lost that id."
           schema:
             type: string
+        - name: ttl
+          in: query
+          required: false
+          description: "The counter expires after this time, from `1s` to `3650d`, unless an addition gives it a later deadline."
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -2109,7 +2121,7 @@ paths:
           description: "`key-size`: Invalid key length."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`wrong-kind`: The name has another kind. `overflow`: The counter would overflow. `id-reused`: The id has been used."
+          description: "`wrong-kind`: The name has another kind. `overflow`: The counter would overflow. `id-reused`: The id has been used. `counter-expired`: The counter has expired."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -2127,7 +2139,7 @@ paths:
           description: "`outcome-unknown`: The outcome is unknown. `copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2190,7 +2202,7 @@ paths:
           description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
   /v1/counters/{counter}/watch:
@@ -4002,13 +4014,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -4055,13 +4067,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-proofs/{key}:
@@ -4210,13 +4222,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-watch:
@@ -4302,6 +4314,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-ledger`: This agent has no ledger."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-backups:
@@ -4576,13 +4591,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sessions/{session}:
@@ -4621,13 +4636,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -4671,13 +4686,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/locks:
@@ -4890,13 +4905,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -4936,13 +4951,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`leaving`: The agent is leaving. `no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: Out of capacity."
+          description: "`full`: Out of capacity. `quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/events/{name}:
@@ -5286,6 +5301,9 @@ paths:
         "504":
           $ref: "#/components/responses/Problem"
           description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/call-streams:
@@ -5384,6 +5402,9 @@ paths:
         "504":
           $ref: "#/components/responses/Problem"
           description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/calls/{service}:
@@ -5439,6 +5460,12 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`services`: Too many services. `watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`leaving`: The agent is leaving."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/call-responses/{id}:
@@ -5497,6 +5524,12 @@ paths:
         "410":
           $ref: "#/components/responses/Problem"
           description: "`call-ended`: The call has ended."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`leaving`: The agent is leaving."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/workers/{id}:
@@ -5520,6 +5553,12 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: Not found."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`leaving`: The agent is leaving."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/call-channels:
@@ -5558,6 +5597,12 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`services`: Too many services. `watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`leaving`: The agent is leaving."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`quota`: The team's quota is used up."
         default:
           $ref: "#/components/responses/Problem"
   /v1/signed-proofs/{key}:
@@ -7418,6 +7463,189 @@ paths:
           description: "`full`: Out of capacity. `not-saved`: The write is not saved."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/teams/{team}/tokens:
+    post:
+      operationId: postTeamsByTeamTokens
+      summary: "Creates a join token for the jobs of a team, and the team if it is new. Needs an issuer."
+      parameters:
+        - name: team
+          in: path
+          required: true
+          description: The name of the team.
+          schema:
+            type: string
+        - name: quota
+          in: query
+          required: false
+          description: "The bytes that the team may have in gossip, and again in the ledger, such as `8MiB`. It replaces the quota of earlier tokens, which is the default, or else `4MiB`."
+          schema:
+            type: string
+        - name: call
+          in: query
+          required: false
+          description: A service outside the team that its jobs may call. May be repeated.
+          schema:
+            type: string
+        - name: serve
+          in: query
+          required: false
+          description: A service outside the team that its jobs may serve and call. May be repeated.
+          schema:
+            type: string
+        - name: ttl
+          in: query
+          required: false
+          description: "When the token ends, and with it its jobs: `1s` to `365d`, or `never`."
+          schema:
+            type: string
+            default: never
+        - name: address
+          in: query
+          required: false
+          description: "Hosts and TCP ports at which jobs reach gateways, with commas between them. By default, the gateways' own."
+          schema:
+            type: string
+        - name: force
+          in: query
+          required: false
+          description: Whether a new team may have the names that already have its prefixes.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JoinToken"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-an-issuer`: The agent issues no passports."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`names-taken`: The team's names are in use."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding. `no-quorum`: The ledger is unavailable."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The write is not saved."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/jobs:
+    get:
+      operationId: getJobs
+      summary: "Lists the teams, what each uses, and the jobs that are connected to gateways."
+      parameters:
+        - name: team
+          in: query
+          required: false
+          description: Only this team.
+          schema:
+            type: string
+        - name: limit
+          in: query
+          required: false
+          description: The most jobs to list.
+          schema:
+            type: integer
+            minimum: 0
+            maximum: 2000
+            default: 100
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Jobs"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/jobs/{job}:
+    delete:
+      operationId: deleteJobsByJob
+      summary: Stops the jobs named `JOB` or `TEAM/JOB`. Code that has read its token can connect again.
+      parameters:
+        - name: job
+          in: path
+          required: true
+          description: "The name of the job, or `TEAM/JOB`."
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Stopped"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`partial`: Part of the swarm did not respond."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/teams/{team}:
+    delete:
+      operationId: deleteTeamsByTeam
+      summary: "Deletes a team's join tokens, and stops its jobs. Needs an issuer if it has tokens."
+      parameters:
+        - name: team
+          in: path
+          required: true
+          description: The name of the team.
+          schema:
+            type: string
+        - name: purge
+          in: query
+          required: false
+          description: "Whether to delete the team's entries, ledger keys and sessions too."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Stopped"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `not-an-issuer`: The agent issues no passports."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`not-saved`: The write is not saved."
+        default:
+          $ref: "#/components/responses/Problem"
 components:
   responses:
     Problem:
@@ -7446,6 +7674,15 @@ components:
         socket:
           type: string
           description: the Unix socket whose users have the role `admin`; present only if `api.role` limits the caller
+        team:
+          type: string
+          description: the caller's team; absent if it is in none
+        job:
+          type: string
+          description: its name in that team
+        ledger:
+          type: boolean
+          description: whether that team can use the ledger here
     Added:
       description: The result of an addition.
       type: object
@@ -8947,13 +9184,13 @@ components:
           description: "the request, if it is not"
         caller:
           type: string
-          description: the id of the calling agent
+          description: "the id of the calling agent, or `TEAM/JOB` for a caller in a team"
         callerName:
           type: string
           description: "its name, which is only its own word"
         proven:
           type: boolean
-          description: whether a pair key proves `caller`
+          description: "whether a pair key proves the calling agent, or the gateway that vouches for a team"
         timeoutMillis:
           type: integer
           format: int64
@@ -8965,6 +9202,18 @@ components:
         traceparent:
           type: string
           description: its W3C trace context; absent if it has none
+        tracestate:
+          type: string
+          description: "its W3C `tracestate`, up to 512 bytes; absent if it has none"
+        baggage:
+          type: string
+          description: "its W3C `baggage`, up to 2,048 bytes; absent if it has none"
+        team:
+          type: string
+          description: the caller's team; absent if it has none
+        job:
+          type: string
+          description: "the name of that team's job, which is only its own word"
     IncomingQuery:
       description: A query for a program to answer.
       type: object
@@ -9145,6 +9394,70 @@ components:
           items:
             $ref: "#/components/schemas/Issuer"
           description: "the unrevoked issuers that are retired, or whose delegations have ended"
+    Job:
+      description: A job that is connected to a gateway.
+      type: object
+      required:
+        - team
+        - job
+        - tokenId
+        - gateway
+        - address
+        - sinceMillis
+        - connections
+      properties:
+        team:
+          type: string
+          description: its team
+        job:
+          type: string
+          description: "its name, which is only its own word"
+        tokenId:
+          type: string
+          description: the id of its join token
+        gateway:
+          type: string
+          description: the name of its gateway
+        address:
+          type: string
+          description: the source of its connection
+        sinceMillis:
+          type: integer
+          format: int64
+          description: "when it connected to that gateway, in milliseconds since 1970"
+        connections:
+          type: integer
+          format: int32
+          description: its open connections
+    Jobs:
+      description: "The teams, and their jobs."
+      type: object
+      required:
+        - teams
+        - jobs
+        - gateways
+        - missing
+      properties:
+        teams:
+          type: array
+          items:
+            $ref: "#/components/schemas/Team"
+          description: sorted by name
+        jobs:
+          type: array
+          items:
+            $ref: "#/components/schemas/Job"
+          description: "sorted by team and name, up to `limit`"
+        gateways:
+          type: array
+          items:
+            type: string
+          description: the names of the gateways that responded
+        missing:
+          type: array
+          items:
+            type: string
+          description: "those of the others, whose jobs and requests are not included"
     JoinToken:
       description: A join token.
       type: object
@@ -9176,6 +9489,9 @@ components:
         ephemeral:
           type: boolean
           description: true if it enrols ephemeral members; absent otherwise
+        team:
+          type: string
+          description: the team whose jobs it admits; absent if it enrols members
         token:
           type: string
           description: "the secret, for `murmur join` or `security.joinToken`; only in the response that creates it"
@@ -9801,7 +10117,7 @@ components:
           description: its id
         owner:
           type: string
-          description: the name of the agent that opened the session
+          description: "the name of the agent that opened the session, or `TEAM/JOB`"
         token:
           type: integer
           format: int64
@@ -10348,7 +10664,7 @@ components:
           description: its id
         owner:
           type: string
-          description: the name of the agent that opened it
+          description: "the name of the agent that opened it, or `TEAM/JOB`"
         ttlMillis:
           type: integer
           format: int64
@@ -10566,6 +10882,36 @@ components:
         machine:
           type: string
           description: "for `call`: the name of the state machine"
+    Stopped:
+      description: The result of a stop.
+      type: object
+      required:
+        - tokens
+        - jobs
+        - purged
+        - more
+        - missing
+      properties:
+        tokens:
+          type: integer
+          format: int32
+          description: the number of join tokens deleted
+        jobs:
+          type: integer
+          format: int32
+          description: the number of jobs stopped
+        purged:
+          type: integer
+          format: int32
+          description: "the number of entries, ledger keys and sessions deleted"
+        more:
+          type: boolean
+          description: whether a purge has more to delete; repeat the request
+        missing:
+          type: array
+          items:
+            type: string
+          description: the gateways that did not respond. They stop a team's jobs when they learn of its deleted tokens
     Subtree:
       description: "One unit of the tree, and its children."
       type: object
@@ -10740,6 +11086,43 @@ components:
           additionalProperties:
             type: string
           description: the target's labels
+    Team:
+      description: "A team, and what it uses as of the last seconds."
+      type: object
+      required:
+        - team
+        - tokens
+        - jobs
+        - quota
+        - requests
+        - refusals
+      properties:
+        team:
+          type: string
+          description: its name
+        tokens:
+          type: integer
+          format: int32
+          description: the number of its valid join tokens
+        jobs:
+          type: integer
+          format: int32
+          description: the number of its connected jobs
+        quota:
+          type: integer
+          format: int64
+          description: "the bytes that it may have in gossip, and again in the ledger"
+        requests:
+          type: integer
+          format: int64
+          description: its requests since each gateway started
+        refusals:
+          type: integer
+          format: int64
+          description: those that met one of its limits
+        usage:
+          $ref: "#/components/schemas/Usage"
+          description: absent if it could not be measured
     TopValue:
       description: One of the highest numbers.
       type: object
@@ -10882,6 +11265,33 @@ components:
           type: integer
           format: int32
           description: the number of their members that are dead
+    Usage:
+      description: What a team has stored.
+      type: object
+      required:
+        - bytes
+        - counters
+      properties:
+        bytes:
+          type: integer
+          format: int64
+          description: "in gossip, including recently deleted keys"
+        counters:
+          type: integer
+          format: int64
+          description: its counters
+        ledgerBytes:
+          type: integer
+          format: int64
+          description: "in the ledger; absent, like the others below, if that is unavailable"
+        sessions:
+          type: integer
+          format: int64
+          description: its open sessions
+        locks:
+          type: integer
+          format: int64
+          description: the permits that it holds or awaits
     ValueNames:
       description: A page of the names of one kind.
       type: object

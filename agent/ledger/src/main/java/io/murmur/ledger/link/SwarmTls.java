@@ -1,6 +1,7 @@
 package io.murmur.ledger.link;
 
 import io.murmur.ledger.api.LedgerIdentity;
+import io.murmur.ledger.format.DerivedCertificate;
 import io.murmur.protocol.wire.Bytes;
 import java.net.Socket;
 import java.security.Principal;

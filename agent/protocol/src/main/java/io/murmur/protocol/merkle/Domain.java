@@ -86,7 +86,11 @@ public enum Domain {
     /** The TLS key of an agent of the ledger. */
     LEDGER_KEY("murmur 2026 v1 ledger key"),
     /** What a signer of a proof signs. */
-    SIGNED_ROOT("murmur 2026 v1 signed root");
+    SIGNED_ROOT("murmur 2026 v1 signed root"),
+    /** The TLS key of a gateway. */
+    GATEWAY_KEY("murmur 2026 v1 gateway key"),
+    /** A job's login at a gateway, without its seal. */
+    LOGIN("murmur 2026 v1 login");
 
     private final String context;
 

@@ -59,6 +59,7 @@ import io.murmur.sidecar.cli.swarm.LeaderCommand;
 import io.murmur.sidecar.cli.swarm.MembersCommand;
 import io.murmur.sidecar.cli.swarm.PatternsCommand;
 import io.murmur.sidecar.cli.swarm.TreeCommand;
+import io.murmur.sidecar.cli.team.JobsCommand;
 import io.murmur.sidecar.cli.trace.TraceCommand;
 import io.murmur.sidecar.cli.voting.AttestationCommand;
 import io.murmur.sidecar.cli.voting.CancelCommand;
@@ -170,6 +171,7 @@ public final class Murmur implements Runnable {
             RevocationsCommand.class,
             ExpelCommand.class,
             InviteCommand.class,
+            JobsCommand.class,
             DelegateCommand.class,
             RequestCommand.class,
             HealthCommand.class,

@@ -20,6 +20,7 @@ class LauncherPageTest {
               demo                    Watch five agents share a write, and prove it
               dev                     Run a local swarm to develop against
               init join invite        Create a secure swarm, join it, or make a token
+              jobs                    List the jobs of teams, or stop them
               agent                   Run an agent from a configuration
               sim                     Simulate a swarm of up to millions of agents
             Share state

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Agents in this JVM, with the files that {@code murmur init} and {@code murmur join} have written. */
 public final class InitSwarm extends TestSwarm {
@@ -16,9 +17,14 @@ public final class InitSwarm extends TestSwarm {
     private final String token;
 
     /** Creates the swarm and its issuer {@code ada}, which is not started. */
-    public InitSwarm(Path folder) {
+    public InitSwarm(Path folder, String... options) {
         this.folder = folder;
-        this.token = setUp("ada", "init").expect(0).strip().replace("murmur join ", "");
+        this.token = setUp(
+                        "ada",
+                        Stream.concat(Stream.of("init"), Stream.of(options)).toArray(String[]::new))
+                .expect(0)
+                .strip()
+                .replace("murmur join ", "");
     }
 
     public String token() {
@@ -39,8 +45,14 @@ public final class InitSwarm extends TestSwarm {
         return List.of(
                 "--name=" + name,
                 "--dir=" + folder.resolve(name),
-                "--bind=127.0.0.1:" + Ports.free(),
+                "--bind=127.0.0.1:" + freePort(),
                 "--api=127.0.0.1:0");
+    }
+
+    /** Returns a port for gossip, with that of a ledger two above it. */
+    private static synchronized int freePort() {
+        int port = Ports.free();
+        return Ports.free() == port + 1 && Ports.free() == port + 2 ? port : freePort();
     }
 
     public CommandRun setUp(String name, String... command) {

@@ -66,7 +66,8 @@ class EarlierReleaseIT {
             Requests api = agents.api(1);
             var _ = Objects.requireNonNull(agents.current().get(1))
                     .registrations()
-                    .hold("web", Map.of());
+                    .workers()
+                    .hold("web", Map.of(), "");
             api.put("/v1/tags/skills", "search,code");
             api.put("/v1/tags/last", "1");
             api.put("/v1/services/db", "{\"port\": 1, \"tags\": {\"speaks\": \"en,de\", \"v\": \"2\"}}");

@@ -23,10 +23,21 @@ import org.jspecify.annotations.Nullable;
 record Access(
         Caller everyone,
         @Nullable LocalUsers users,
-        @Nullable TokenAuthenticator authenticator,
+        @Nullable Authenticator authenticator,
         @Nullable ServerCertificate certificate,
         @Nullable AuditLog auditLog)
         implements AutoCloseable {
+    /** Finds the caller of each request. */
+    @FunctionalInterface
+    interface Authenticator {
+        Caller caller(HttpHeaders headers);
+
+        /** Returns whether the answers may have changed. */
+        default boolean poll() {
+            return false;
+        }
+    }
+
     static final Access OPEN = new Access(Caller.TRUSTED, null, null, null, null);
 
     /** @throws IllegalArgumentException if a configured file is invalid */

@@ -7,6 +7,8 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.util.AttributeKey;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -18,25 +20,36 @@ public final class FrameChannel {
     /** Apart from that of request bodies, so that stalled frames block no write. */
     private static final BodyBudget BUDGET = BodyBudget.forHeap(FrameDecoder.FRAME_BYTES_MAX);
 
+    /** Set on a connection that has a budget of its own. */
+    static final AttributeKey<BodyBudget> OWN_BUDGET = AttributeKey.valueOf("bodies");
+
+    private final FrameDecoder decoder;
     private final Channel channel;
     private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
     private final Runnable writeSoon;
 
     public FrameChannel(Channel channel) {
         this.channel = channel;
+        this.decoder = new FrameDecoder(
+                Objects.requireNonNullElse(channel.attr(OWN_BUDGET).get(), BUDGET));
         this.writeSoon = new EventStream(channel).coalescing(this::write);
     }
 
     /** Replaces the HTTP codec, once the response is written. Frames go to the receiver on the event loop. */
     public void start(Consumer<Frame> receiver) {
         channel.flush();
-        channel.pipeline().replace(HttpServerCodec.class, "frames", new FrameDecoder(BUDGET));
+        channel.pipeline().replace(HttpServerCodec.class, "frames", decoder);
         channel.pipeline().addAfter("frames", null, new SimpleChannelInboundHandler<ByteBuf>() {
             @Override
             protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
                 receiver.accept(Frame.read(frame));
             }
         });
+    }
+
+    /** Reads no further frames for a time. Runs on the event loop. */
+    public void delay(long nanos) {
+        decoder.delay(channel, nanos);
     }
 
     /** Thread-safe. */

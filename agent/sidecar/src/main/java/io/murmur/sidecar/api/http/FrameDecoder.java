@@ -1,6 +1,7 @@
 package io.murmur.sidecar.api.http;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.util.concurrent.Future;
@@ -25,6 +26,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
     private final BodyBudget budget;
     private int reserved;
     private boolean paused;
+    private boolean delayed;
 
     /** The next attempt while reading is paused, and then the timeout. Null unless a large frame is arriving. */
     private @Nullable Future<?> timer;
@@ -59,7 +61,23 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
                                 },
                                 TIMEOUT_MINUTES,
                                 TimeUnit.MINUTES);
-        context.channel().config().setAutoRead(!paused);
+        follow(context.channel());
+    }
+
+    void delay(Channel channel, long nanos) {
+        if (nanos > 0 && !delayed) {
+            delayed = true;
+            follow(channel);
+            Runnable resume = () -> {
+                delayed = false;
+                follow(channel);
+            };
+            var _ = channel.eventLoop().schedule(resume, nanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void follow(Channel channel) {
+        channel.config().setAutoRead(!paused && !delayed);
     }
 
     private void release(ChannelHandlerContext context) {
@@ -69,7 +87,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
             budget.release(reserved);
             reserved = 0;
             paused = false;
-            context.channel().config().setAutoRead(true);
+            follow(context.channel());
         }
     }
 
@@ -79,7 +97,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
         if (reserved == 0 && rest.capacity() > 4 * UNCOUNTED_BYTES && rest.refCnt() == 1) {
             rest.discardReadBytes().capacity(rest.readableBytes()); // it still has the size of the previous frame
         }
-        if (!paused) {
+        if (!paused && !delayed) {
             super.channelReadComplete(context); // asks for more input
         }
     }

@@ -4,8 +4,8 @@ import io.murmur.config.Config;
 import io.murmur.sidecar.os.process.Account;
 import io.murmur.sidecar.os.process.Libc;
 import io.murmur.sidecar.os.process.SocketOwner;
-import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.OptionalInt;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others the names or ids of further users
  */
-record LocalUsers(List<String> others) {
+public record LocalUsers(List<String> others) {
     /** Returns null if the API admits any user. At another address, callers may be of other machines. */
     static @Nullable LocalUsers of(Config.Api api) throws UnknownHostException {
         boolean applies = api.enabled()
@@ -28,9 +28,8 @@ record LocalUsers(List<String> others) {
 
     /** Returns why a connection is not admitted, or null. */
     @Nullable
-    Problem refusal(Channel connection) {
-        OptionalInt owner = connection.remoteAddress() instanceof InetSocketAddress from
-                        && connection.localAddress() instanceof InetSocketAddress to
+    public Problem refusal(SocketAddress remote, SocketAddress local) {
+        OptionalInt owner = remote instanceof InetSocketAddress from && local instanceof InetSocketAddress to
                 ? SocketOwner.of(from, to)
                 : OptionalInt.empty();
         if (owner.isEmpty()) {

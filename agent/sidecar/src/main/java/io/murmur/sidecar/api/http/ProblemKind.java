@@ -16,7 +16,7 @@ public enum ProblemKind {
     ROLE(
             403,
             "Insufficient role",
-            "The caller's role is lower than [the request requires](../operate/access.md#tokens), its token is limited to other services, or its user is [not admitted](../operate/access.md#local-users)."),
+            "The caller's role is lower than [the request requires](../operate/access.md#tokens), its token is limited to other services, it is in a [team](../guides/teams.md#what-a-job-may-do), or its user is [not admitted](../operate/access.md#local-users)."),
     HOST(403, "Host name not allowed", "`Host` is not an IP address, `localhost` or one of `api.hosts`."),
     KEY_OWNER(403, "The key belongs to another agent", "The key has writers, and this agent is not one of them."),
     RESERVED(
@@ -37,7 +37,10 @@ public enum ProblemKind {
     FLAT(404, "This swarm has no leaders", "`swarm.topology` is `flat`."),
     NO_AUTHORITY(404, "Voting is not configured", "`security.authority` is not set."),
     NOT_AN_ISSUER(404, "The agent issues no passports", "`security.delegation` is not set, or its file is not valid."),
-    NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
+    NO_LEDGER(
+            404,
+            "This agent has no ledger",
+            "`ledger.bind` is not set, and no other agent offers its ledger for this request."),
     NO_TRACES(404, "This agent keeps no traces", "`telemetry.traceBuffer` is 0."),
     NO_SESSION(
             404, "The session has ended", "The session was closed or revoked, or has expired. Its holder must stop."),
@@ -87,6 +90,7 @@ public enum ProblemKind {
             "Its revocation ends every passport that it issued or renewed, and needs `force`."),
     AGGREGATE_KIND(
             409, "Wrong kind of value", "The aggregate takes numbers and the request is about a text, or the reverse."),
+    NAMES_TAKEN(409, "The team's names are in use", "Keys or services already have the prefixes of a new team."),
     HELD(409, "The lock is held", "Other sessions held all its permits until `wait` elapsed."),
     IN_USE(409, "The ledger is in use", "A restore without `replace` requires a ledger without keys or sessions."),
     COMPACTED(
@@ -121,6 +125,10 @@ public enum ProblemKind {
             429,
             "Too many connections",
             "1,024 connections are open. The request had no effect. Retry after `Retry-After`."),
+    TEAM_LIMIT(
+            429,
+            "The team is at a limit",
+            "The caller's [team](../guides/teams.md#limits) has too many requests, connections, calls or workers. The request had no effect. Retry after `Retry-After`."),
     TRACES(429, "Too many traces at once", "This agent is already collecting four traces."),
     WATCHERS(429, "Too many watches", "`api.watchersMax` watches are already open."),
     CONTENDED(
@@ -143,6 +151,10 @@ public enum ProblemKind {
             503,
             "The agent has not joined its swarm",
             "It is [new](../operate/operations.md#a-new-agent), and did not get the swarm's entries within 5 s. The request had no effect. Use another agent, or retry after `Retry-After`."),
+    NO_GATEWAY(
+            503,
+            "No gateway is available",
+            "A team's job is moving to another gateway, or reaches none. The request had no effect."),
     NOT_ADMITTED(
             503,
             "The swarm does not admit the agent",
@@ -184,6 +196,10 @@ public enum ProblemKind {
             507,
             "Out of capacity",
             "The agent has reached the swarm's capacity, its configured limits or its memory limit."),
+    QUOTA(
+            507,
+            "The team's quota is used up",
+            "The caller's [team](../guides/teams.md#limits) has too many bytes, counters, sessions or locks. The request had no effect."),
     NOT_SAVED(
             507,
             "The write is not saved",
@@ -203,6 +219,8 @@ public enum ProblemKind {
             CODING,
             BODIES,
             CONNECTIONS,
+            TEAM_LIMIT,
+            NO_GATEWAY,
             HEADER_SIZE,
             INTERNAL,
             VERSION));

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates bearer tokens against a file that may change while the agent runs. */
-final class TokenAuthenticator {
+final class TokenAuthenticator implements Access.Authenticator {
     private static final String SCHEME = "Bearer ";
     private static final Problem UNKNOWN = Problem.of(ProblemKind.TOKEN, "the token is unknown to this agent");
     private static final Problem MISSING = Problem.of(
@@ -39,7 +39,8 @@ final class TokenAuthenticator {
     }
 
     /** Returns the owner of the request's token, or an anonymous caller if there is no valid one. */
-    Caller caller(HttpHeaders headers) {
+    @Override
+    public Caller caller(HttpHeaders headers) {
         String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
         return authorization != null && isBearer(authorization)
                 ? tokens.current()
@@ -48,7 +49,8 @@ final class TokenAuthenticator {
     }
 
     /** Reloads the file if it has changed. Returns whether it did. */
-    boolean poll() {
+    @Override
+    public boolean poll() {
         String error = tokens.poll();
         if (error.isEmpty()) {
             troubles.clear(Trouble.TOKENS, "the token file " + file + " is valid again");

@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.Caller;
+import io.murmur.sidecar.trust.access.Team;
 import io.murmur.sidecar.trust.access.Tokens;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -61,12 +63,25 @@ public final class TokenCommand implements Callable<Integer> {
             description = "Limit a write token: it may call this service. Repeatable.")
     private List<String> calls = new ArrayList<>();
 
+    @Option(
+            names = "--team",
+            paramLabel = "NAME",
+            description =
+                    "Confine the token to a team's own names. --serve and --call then name services outside the team.")
+    private @Nullable String team;
+
+    @Option(
+            names = "--quota",
+            paramLabel = "SIZE",
+            description = "The team's quota, unless `murmur invite --team` has set one (default: 4MiB).")
+    private @Nullable String quota;
+
     @Override
     public Integer call() {
         if (!Tokens.isValidName(name)) {
             throw new Failure(Failure.MISUSE, "NAME must be at most 64 letters, digits or any of . _ @ -");
         }
-        Caller caller = new Caller(name, role(), Set.copyOf(serves), Set.copyOf(calls));
+        Caller caller = inTeam(new Caller(name, role(), Set.copyOf(serves), Set.copyOf(calls)));
         if (!Tokens.hasValidLimits(caller)) {
             throw new Failure(
                     Failure.MISUSE,
@@ -79,6 +94,24 @@ public final class TokenCommand implements Callable<Integer> {
                 .println("murmur: save this token, it will not be shown again; its hash is in " + file);
         spec.commandLine().getOut().println(token);
         return 0;
+    }
+
+    private Caller inTeam(Caller caller) {
+        if (team == null) {
+            if (quota != null) {
+                throw new Failure(Failure.MISUSE, "--quota needs --team");
+            }
+            return caller;
+        }
+        try {
+            Caller member = caller.inTeam(team, quota == null ? 0 : Team.parseQuota(quota));
+            if (!Tokens.hasValidTeam(member)) {
+                throw new Failure(Failure.MISUSE, "--team needs the role read or write, and " + Team.NAME_RULE);
+            }
+            return member;
+        } catch (IllegalArgumentException e) {
+            throw new Failure(Failure.MISUSE, "--quota: " + e.getMessage());
+        }
     }
 
     private AccessRole role() {

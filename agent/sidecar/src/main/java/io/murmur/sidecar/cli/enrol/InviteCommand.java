@@ -16,6 +16,7 @@ import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.feature.enrol.TokenTerms;
 import java.io.Console;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Parameters;
             "  murmur invite",
             "  (umask 077; murmur invite --uses 500 --ttl 2h > join.token)",
             "  murmur invite --ephemeral",
+            "  murmur invite --team research --quota 8MiB --call llm",
             "  murmur invite list"
         },
         subcommands = {InviteCommand.ListTokens.class, InviteCommand.Enrolled.class, InviteCommand.Delete.class})
@@ -67,28 +69,78 @@ public final class InviteCommand extends ApiCommand {
             description = "Where new agents reach the issuer's gossip port (default: its advertised address).")
     private @Nullable String address;
 
+    @Option(
+            names = "--team",
+            paramLabel = "NAME",
+            description =
+                    "For jobs that you do not trust: they become no members, and see only this team's names. The token has unlimited uses, and by default no end.")
+    private @Nullable String team;
+
+    @Option(
+            names = "--quota",
+            paramLabel = "SIZE",
+            description =
+                    "What the team may store in gossip, and again in the ledger (default: its present quota, or 4MiB).")
+    private @Nullable String quota;
+
+    @Option(
+            names = "--call",
+            paramLabel = "SERVICE",
+            description = "A service outside the team that it may call. Repeatable.")
+    private List<String> calls = new ArrayList<>();
+
+    @Option(
+            names = "--serve",
+            paramLabel = "SERVICE",
+            description = "A service outside the team that it may serve and call. Repeatable.")
+    private List<String> serves = new ArrayList<>();
+
+    @Option(
+            names = "--force",
+            description = "Create the team although names already have its prefixes, and give it those.")
+    private boolean force;
+
     @Override
     public Integer call() throws JoinException {
-        if (uses != null && !uses.matches("unlimited|[-+]?\\d+")) {
-            throw new Failure(Failure.MISUSE, "--uses must be a number, or unlimited");
-        }
-        String query = "?uses=" + Client.escaped(Objects.requireNonNullElse(uses, ephemeral ? "unlimited" : "1"))
-                + (ttl == null ? "" : "&ttl=" + Client.escaped(ttl))
-                + (ephemeral ? "&ephemeral=true" : "")
-                + (address == null ? "" : "&address=" + Client.escaped(address));
         JoinTokenDocument token = show(
-                client().post(PATH + query, new byte[0]),
+                client().post(
+                                (team == null ? forMembers() : forTeam(team))
+                                        + Client.parameter("ttl", ttl)
+                                        + Client.parameter("address", address),
+                                new byte[0]),
                 JoinTokenDocument.class,
                 (created, out) -> out.println(created.token()));
-        if (token.deliversKeys() && !json()) {
+        if ((token.deliversKeys() || team != null) && !json()) {
             // Where the token goes to a file or a script, standard error may go to a log.
             out().flush();
             warn(JoinToken.parse(String.valueOf(token.token())).describeSeeds());
             String join = "murmur join " + (isAtTerminal() ? token.token() : "TOKEN");
-            warn(ephemeral ? "in each job, run: " + join + " -- COMMAND" : "on each new machine, run: " + join);
+            warn(
+                    ephemeral || team != null
+                            ? "in each job, run: " + join + " -- COMMAND"
+                            : "on each new machine, run: " + join);
         }
         Enrolments.issuers(client()).relayed().forEach(this::warn);
         return 0;
+    }
+
+    private String forTeam(String name) {
+        if (uses != null || ephemeral) {
+            throw new Failure(Failure.MISUSE, "--team cannot go with --uses or --ephemeral");
+        }
+        return "/v1/teams/" + Client.escaped(name) + "/tokens?force=" + force + Client.parameter("quota", quota)
+                + Client.repeated("call", calls) + Client.repeated("serve", serves);
+    }
+
+    private String forMembers() {
+        if (quota != null || force || !calls.isEmpty() || !serves.isEmpty()) {
+            throw new Failure(Failure.MISUSE, "--quota, --call, --serve and --force need --team");
+        }
+        if (uses != null && !uses.matches("unlimited|[-+]?\\d+")) {
+            throw new Failure(Failure.MISUSE, "--uses must be a number, or unlimited");
+        }
+        return PATH + "?uses=" + Client.escaped(Objects.requireNonNullElse(uses, ephemeral ? "unlimited" : "1"))
+                + (ephemeral ? "&ephemeral=true" : "");
     }
 
     @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null again if the output is redirected
@@ -112,7 +164,9 @@ public final class InviteCommand extends ApiCommand {
                             token.untilMillis() == JoinTokenDocuments.NEVER
                                     ? "never"
                                     : Display.time(token.untilMillis()),
-                            token.ephemeral() == null ? "lasting" : "ephemeral");
+                            token.team() != null
+                                    ? "team " + token.team()
+                                    : token.ephemeral() == null ? "lasting" : "ephemeral");
                 }
                 table.print(out);
                 Enrolments.warnIfPending(all.pendingMillis(), this::warn);
@@ -124,7 +178,7 @@ public final class InviteCommand extends ApiCommand {
     @Command(
             name = "delete",
             description =
-                    "Delete a join token at all issuers. The agents that it has enrolled keep their passports, which for an ephemeral token last an hour.")
+                    "Delete a join token at all issuers. The agents that it has enrolled keep their passports, which for an ephemeral token last an hour. The jobs of a team's token are stopped.")
     static final class Delete extends ApiCommand {
         @Parameters(paramLabel = "ID", description = "The token's id, as `murmur invite list` shows it.")
         private String id = "";

@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.kv;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.util.Collection;
@@ -68,7 +69,13 @@ final class WriterNames {
 
     private Map<String, String> names() {
         if (names == null) {
-            more = read("").next() != null;
+            try {
+                more = read("").next() != null;
+            } catch (Failure e) {
+                if (!e.is("role")) { // a team sees no members, and gets their ids
+                    throw e;
+                }
+            }
             names = names(members.values());
         }
         return names;

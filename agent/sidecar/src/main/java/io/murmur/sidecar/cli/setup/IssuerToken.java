@@ -133,7 +133,8 @@ record IssuerToken(
                             TokenTerms.NEVER,
                             TokenTerms.UNLIMITED,
                             true,
-                            true));
+                            true,
+                            null));
         }
     }
 

@@ -26,22 +26,35 @@ public final class OperationDocuments {
      * @param development {@code true} under {@code murmur dev}, where the agent's page may write without a token;
      *     absent otherwise
      * @param socket the Unix socket whose users have the role {@code admin}; present only if {@code api.role} limits the caller
+     * @param team the caller's team; absent if it is in none
+     * @param job its name in that team
+     * @param ledger whether that team can use the ledger here
      */
     public record AccessDocument(
             String role,
             boolean tokens,
             @Nullable Boolean development,
-            @Nullable String socket) {
+            @Nullable String socket,
+            @Nullable String team,
+            @Nullable String job,
+            @Nullable Boolean ledger) {
+        public static AccessDocument inTeam(Caller caller, boolean ledger) {
+            return new AccessDocument(caller.role().label(), true, null, null, caller.team(), caller.job(), ledger);
+        }
+
         static AccessDocument of(Caller caller, String socket) {
             boolean tokens = !caller.name().isEmpty();
             boolean refers = !tokens && caller.role() != AccessRole.ADMIN && !socket.isEmpty();
             return caller.equals(Caller.DEVELOPER)
-                    ? new AccessDocument(caller.role().label(), false, true, null)
+                    ? new AccessDocument(caller.role().label(), false, true, null, null, null, null)
                     : new AccessDocument(
                             caller.role().label(),
                             tokens,
                             null,
-                            refers ? Path.of(socket).toAbsolutePath().toString() : null);
+                            refers ? Path.of(socket).toAbsolutePath().toString() : null,
+                            null,
+                            null,
+                            null);
         }
     }
 

@@ -13,6 +13,8 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Frame;
 import io.murmur.sidecar.api.http.FrameChannel;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Pace;
+import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.UnreadOutput;
 import io.murmur.sidecar.feature.call.OpenCalls.Response;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
@@ -42,6 +44,12 @@ final class CallChannel implements ApiResponse.Stream {
     private static final int SYNC = 9;
     private static final int AUDITED_MAX = 256;
 
+    /** What a frame counts against its team's requests. A call counts one more. */
+    private static final double FRAME_COST = 0.1;
+
+    /** Refusals and responses that are under way arrive within this time. */
+    private static final long RETIRE_MILLIS = 500;
+
     private final ApiRequest upgrade;
     private final OpenCalls calls;
     private final Workers workers;
@@ -52,6 +60,9 @@ final class CallChannel implements ApiResponse.Stream {
 
     /** The services, or else agents, that the audit log has for this connection. */
     private final Set<String> audited = new HashSet<>();
+
+    /** Whether its job has moved, so that it only finishes the open calls. */
+    private boolean retired;
 
     CallChannel(
             ApiRequest upgrade,
@@ -96,7 +107,22 @@ final class CallChannel implements ApiResponse.Stream {
         }
     }
 
+    @Override
+    public void retire(Channel channel) {
+        retired = true;
+        if (attachment != null) {
+            var _ = channel.close();
+        } else if (channel.isOpen()) {
+            Runnable check = open.isEmpty() ? new FrameChannel(channel)::end : () -> retire(channel);
+            var _ = channel.eventLoop().schedule(check, RETIRE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
     private void receive(FrameChannel frames, Frame frame) {
+        Pace pace = upgrade.pace();
+        if (pace != null) {
+            frames.delay(pace.charge(FRAME_COST + frame.body().length() / Pace.REQUEST_BYTES));
+        }
         if ((frame.kind() == CALL || frame.kind() == STREAM) && !open.containsKey(frame.id())) {
             call(frames, frame);
         } else if (frame.kind() == CANCEL) {
@@ -130,6 +156,13 @@ final class CallChannel implements ApiResponse.Stream {
         CompletableFuture<Response> result;
         ApiRequest request = upgrade;
         try {
+            if (retired) {
+                throw new ApiException(OpenCalls.leaving());
+            }
+            Pace pace = upgrade.pace();
+            if (pace != null) {
+                frames.delay(pace.admit(1));
+            }
             request = upgrade.framed(frame.text(0), CallSpec.PARAMETERS);
             CallSpec spec = CallSpec.of(request, index -> frame.text(1 + index), frame.body());
             CallProgress call = calls.call(
@@ -158,7 +191,8 @@ final class CallChannel implements ApiResponse.Stream {
                 List<String> callee = List.of(Encodings.hex(response.agent()), response.agentName());
                 frames.send(new Frame(RESPONSE, id, callee, response.body()));
             } else if (!(failure instanceof CancellationException)) {
-                frames.send(new Frame(FAILURE, id, List.of(), Bytes.of(Json.bytes(OpenCalls.problem(failure)))));
+                Problem problem = upgrade.translation().show(OpenCalls.problem(failure));
+                frames.send(new Frame(FAILURE, id, List.of(), Bytes.of(Json.bytes(problem))));
             }
         });
     }

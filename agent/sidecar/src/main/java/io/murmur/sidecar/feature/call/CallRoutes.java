@@ -31,6 +31,7 @@ import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.FrameChannel;
+import io.murmur.sidecar.api.http.Pace;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
@@ -70,7 +71,7 @@ public final class CallRoutes implements Feature {
             "1");
     private static final Parameter TAG =
             Parameter.query("tag", "A tag of the worker's instance, such as `skills=search,code`. May be repeated.");
-    private static final Parameter SERVE = Parameter.query("serve", "Makes the client a worker of this service.");
+    public static final Parameter SERVE = Parameter.query("serve", "Makes the client a worker of this service.");
     private static final Parameter FAILED =
             Parameter.flag("failed", "Whether the call failed. The body is then the message, up to 4 KiB.");
 
@@ -180,7 +181,9 @@ public final class CallRoutes implements Feature {
 
     private ApiResponse call(ApiRequest request, boolean streams) throws ApiException {
         CallSpec spec = CallSpec.of(request, index -> request.header(CONTEXT.get(index)), Bytes.of(request.takeBody()));
-        if (!connections.tryAcquire()) {
+        // A team has limits of its own, and must not take the places of others.
+        int places = request.caller().hasTeam() ? 0 : 1;
+        if (!connections.tryAcquire(places)) {
             throw new ApiException(CALLS, CONNECTIONS_MAX + " requests are waiting for their calls");
         }
         ResponseEvents events = null;
@@ -188,11 +191,12 @@ public final class CallRoutes implements Feature {
             if (!streams) {
                 return awaitCall(request, spec);
             }
-            events = new ResponseEvents(calls, spec, signals.causedByRequest(), heartbeatNanos(), connections::release);
+            events = new ResponseEvents(
+                    calls, spec, signals.causedByRequest(), heartbeatNanos(), () -> connections.release(places));
             return events.awaitResponse(request);
         } finally {
             if (events == null) {
-                connections.release();
+                connections.release(places);
             }
         }
     }
@@ -239,11 +243,19 @@ public final class CallRoutes implements Feature {
                 }
             }
             Tags tags = Tags.parse(Tags.join(request.all(TAG)));
-            Attachment worker = workers.attach(service, tags.values(), request.number(CONCURRENCY));
+            Attachment worker = workers.attach(
+                    service,
+                    tags.values(),
+                    request.number(CONCURRENCY),
+                    request.caller().team());
             worker.tokenName = request.caller().name();
             return worker;
         } catch (RegistrationException | IllegalArgumentException e) {
             boolean full = e instanceof RegistrationException refused && refused.reason() == Reason.LIMIT;
+            Pace pace = request.pace();
+            if (full && pace != null) {
+                throw pace.refuse(ProblemKind.TEAM_LIMIT, String.valueOf(e.getMessage()));
+            }
             throw new ApiException(full ? SERVICES : BAD_REQUEST, String.valueOf(e.getMessage()));
         }
     }

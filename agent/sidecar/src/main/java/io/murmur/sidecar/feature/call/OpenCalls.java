@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.call;
 
+import io.murmur.config.Capacity;
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.CallMetadata;
@@ -15,6 +16,7 @@ import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.trust.access.Team;
 import io.murmur.telemetry.FeatureSignals;
 import java.time.Duration;
 import java.util.List;
@@ -41,12 +43,21 @@ public final class OpenCalls implements Observer {
     /** Includes those that wait. */
     private static final int OPEN_MAX = 16_384;
 
+    private static final int BYTES_MAX = Math.clamp(Runtime.getRuntime().maxMemory() / 8, 8 << 20, 256 << 20);
+
+    /** A quarter of what the kernel takes, in calls and in bytes. */
+    private static final int TEAM_OPEN_MAX = 1_024;
+
+    private static final int TEAM_BYTES_MAX = BYTES_MAX / 4;
+
     private final Map<Long, CallProgress> open = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
 
     /** Bounds the calls that are still finding their callees too, which the kernel does not know. */
-    private final Semaphore memory =
-            new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / 8, 8 << 20, 256 << 20));
+    private final Semaphore memory = new Semaphore(BYTES_MAX);
+
+    /** Each team's part of that. */
+    private final Map<String, Semaphore> teams = new ConcurrentHashMap<>();
 
     private volatile @Nullable Started started;
 
@@ -69,7 +80,8 @@ public final class OpenCalls implements Observer {
         CallSignals signals = CallSignals.calling(
                 cause, spec.service(), spec.traceparent(), spec.body().get());
         try {
-            return open(spec, signals, reader);
+            String team = Team.ofJob(spec.metadata().principal());
+            return team.isEmpty() ? open(spec, signals, reader) : openFor(team, spec, signals, reader);
         } catch (ApiException e) {
             signals.ended(e);
             throw e;
@@ -90,6 +102,26 @@ public final class OpenCalls implements Observer {
         String id = Encodings.hex(agent.id());
         Objects.requireNonNull(started).callees.remember(id, agent);
         return call(service, id, body, timeout, FeatureSignals.NONE);
+    }
+
+    private CallProgress openFor(String team, CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader)
+            throws ApiException {
+        Semaphore own = teams.computeIfAbsent(team, _ -> new Semaphore(TEAM_BYTES_MAX));
+        int bytes = Math.max(TEAM_BYTES_MAX / TEAM_OPEN_MAX, spec.body().get().length());
+        if (!own.tryAcquire(bytes)) {
+            throw new ApiException(
+                    ProblemKind.TEAM_LIMIT,
+                    "the team " + team + " has " + TEAM_OPEN_MAX + " open calls at this agent, or "
+                            + Capacity.size(TEAM_BYTES_MAX) + " in them");
+        }
+        try {
+            CallProgress call = open(spec, signals, reader);
+            var _ = call.result.whenComplete((_, _) -> own.release(bytes));
+            return call;
+        } catch (ApiException e) {
+            own.release(bytes);
+            throw e;
+        }
     }
 
     private CallProgress open(CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader)

@@ -11,6 +11,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.feature.service.RegistrationException;
 import io.murmur.sidecar.feature.service.Registrations;
+import io.murmur.sidecar.feature.service.WorkerInstances;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.trust.access.Caller;
 import io.murmur.telemetry.FeatureSignals;
@@ -71,19 +72,19 @@ public final class Workers implements Observer {
         private final String service;
         private final String selector;
         private final int concurrency;
-        private final Registrations.Held instance;
+        private final WorkerInstances.Held instance;
         private final Set<Long> calls = new HashSet<>();
         private final Breaker breaker = new Breaker();
 
         /** Null until it is ready for calls. */
         private @Nullable Worker worker;
 
-        private boolean draining;
+        private volatile boolean draining;
 
         /** The name of the token that attached it; empty if there is none. */
         volatile String tokenName = "";
 
-        private Attachment(String service, Tags tags, int concurrency, Registrations.Held instance) {
+        private Attachment(String service, Tags tags, int concurrency, WorkerInstances.Held instance) {
             this.selector = selector(tags);
             this.service = service;
             this.concurrency = concurrency;
@@ -154,7 +155,13 @@ public final class Workers implements Observer {
 
     /** Publishes an instance of a service for a worker, which must then start or close it. */
     public Attachment attach(String service, Map<String, String> tags, int concurrency) throws RegistrationException {
-        Registrations.Held instance = Objects.requireNonNull(registrations).hold(service, tags);
+        return attach(service, tags, concurrency, "");
+    }
+
+    Attachment attach(String service, Map<String, String> tags, int concurrency, String team)
+            throws RegistrationException {
+        WorkerInstances.Held instance =
+                Objects.requireNonNull(registrations).workers().hold(service, tags, team);
         return new Attachment(service, new Tags(tags), concurrency, instance);
     }
 
@@ -396,6 +403,17 @@ public final class Workers implements Observer {
             stopping = true;
         }
         attachments().forEach(each -> each.instance.close());
+    }
+
+    /** Gives a job's workers no more calls, and returns whether they have finished the others. */
+    public boolean drain(Caller job) {
+        List<Attachment> own = attachments().stream()
+                .filter(each -> each.tokenName.equals(job.name()))
+                .toList();
+        own.stream().filter(each -> !each.draining).forEach(Attachment::drain);
+        synchronized (this) {
+            return own.stream().allMatch(each -> each.calls.isEmpty());
+        }
     }
 
     /** Detaches every worker. */

@@ -118,7 +118,9 @@ final class Issuer {
     /** Returns the token that has signed a request, or null. */
     JoinTokens.@Nullable Status tokenOf(Application request) {
         JoinTokens.Status token = tokens.find(request.token());
-        return token != null && trust.signatures().verify(token.key(), request.subject(), request.tokenSignature())
+        return token != null
+                        && token.team() == null
+                        && trust.signatures().verify(token.key(), request.subject(), request.tokenSignature())
                 ? token
                 : null;
     }

@@ -30,9 +30,17 @@ import java.util.zip.CRC32;
  * @param fingerprint identifies the swarm's authority; empty in a token that works only together with the swarm's key
  * @param untilMillis its end, exclusive, in milliseconds since 1970, or {@link #NO_END}. The issuer's record decides
  * @param seeds gossip addresses or names of issuers
- * @param ephemeral whether it enrols ephemeral members. The issuer's record decides
+ * @param kind whom it admits. The issuer's record decides
  */
-public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<HostPort> seeds, boolean ephemeral) {
+public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<HostPort> seeds, Kind kind) {
+
+    public enum Kind {
+        LASTING,
+        EPHEMERAL,
+        /** A team's jobs, which are no members. Its seeds are gateways. */
+        TEAM
+    }
+
     /** The end of a token that has none, or does not state it. */
     public static final long NO_END = TokenTerms.NEVER;
 
@@ -50,13 +58,15 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
     private static final Pattern DELIVERING = Pattern.compile(DELIVERING_PREFIX + "([A-Za-z0-9_-]*)");
     private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
     private static final int SEED_BYTES_MAX = 300;
+    private static final int EPHEMERAL_CODE = 1;
+    private static final int TEAM_CODE = 2;
 
     /** These characters encode the length of the token. */
     private static final int LENGTH_CHARACTERS = 3;
 
     /** Creates a token that works only together with the swarm's key. */
     public JoinToken(OwnerKey key, HostPort issuer) {
-        this(key, Bytes.NONE, NO_END, List.of(issuer), false);
+        this(key, Bytes.NONE, NO_END, List.of(issuer), Kind.LASTING);
     }
 
     /**
@@ -74,12 +84,20 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                 fingerprintOf(authority),
                 untilMillis,
                 seeds.stream().distinct().limit(SEEDS_MAX).toList(),
-                false);
+                Kind.LASTING);
     }
 
     /** Returns this token, which must deliver keys, as one for ephemeral members. */
     public JoinToken asEphemeral() {
-        return new JoinToken(key, fingerprint, untilMillis, seeds, true);
+        return new JoinToken(key, fingerprint, untilMillis, seeds, Kind.EPHEMERAL);
+    }
+
+    public JoinToken forTeam() {
+        return new JoinToken(key, fingerprint, untilMillis, seeds, Kind.TEAM);
+    }
+
+    public boolean ephemeral() {
+        return kind == Kind.EPHEMERAL;
     }
 
     static Bytes fingerprintOf(Bytes authority) {
@@ -139,7 +157,9 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                     from.bytes(FINGERPRINT_BYTES),
                     from.u64(),
                     from.list(from.u8(), seed -> HostPort.parse(seed.text(SEED_BYTES_MAX))),
-                    from.remaining() > Integer.BYTES);
+                    from.remaining() <= Integer.BYTES
+                            ? Kind.LASTING
+                            : from.u8() == TEAM_CODE ? Kind.TEAM : Kind.EPHEMERAL);
             // The encoding is canonical, so this checks the length and the checksum.
             if (!token.seeds.isEmpty() && token.text().equals(DELIVERING_PREFIX + digits)) {
                 return token;
@@ -179,7 +199,11 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                     + new PassportAdvice(security.passport()).enrolAgain());
         }
         try {
-            return parse(file.isEmpty() ? text : read(Path.of(file)));
+            JoinToken token = parse(file.isEmpty() ? text : read(Path.of(file)));
+            if (token.kind == Kind.TEAM) {
+                throw malformed("a team's token enrols no agent; run its job with `murmur join TOKEN -- COMMAND`");
+            }
+            return token;
         } catch (JoinException e) {
             throw new IOException(
                     (!file.isEmpty() ? file : inherits ? VARIABLE : "security.joinToken") + ": " + e.getMessage(), e);
@@ -217,13 +241,14 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
 
     /** Returns what an issuer stores. */
     public TokenTerms terms(Bytes authority, int uses) {
-        return new TokenTerms(key.publicKey(), OwnerKey.idOf(authority), untilMillis, uses, deliversKeys(), ephemeral);
+        return new TokenTerms(
+                key.publicKey(), OwnerKey.idOf(authority), untilMillis, uses, deliversKeys(), ephemeral(), null);
     }
 
     /** Returns a line for operators, who cannot read the addresses in the token's text. */
     public String describeSeeds() {
         return "the token leads to " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "))
-                + ", over UDP";
+                + (kind == Kind.TEAM ? ", over TCP" : ", over UDP");
     }
 
     /** Returns the token with its secret. */
@@ -238,8 +263,8 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                 .u64(untilMillis)
                 .u8(seeds.size());
         seeds.forEach(seed -> fields.text(seed.toString()));
-        if (ephemeral) {
-            fields.u8(1); // ephemeral
+        if (kind != Kind.LASTING) {
+            fields.u8(kind == Kind.TEAM ? TEAM_CODE : EPHEMERAL_CODE);
         }
         RecordWriter to = new RecordWriter()
                 .u16(Short.BYTES + fields.length() + Integer.BYTES)

@@ -21,6 +21,7 @@ public final class JoinTokenDocuments {
      * @param used how many agents it has enrolled at all issuers; 0 if its uses are unlimited
      * @param deliversKeys whether it gives its holder the swarm's keys, so that `murmur join` needs nothing else
      * @param ephemeral true if it enrols ephemeral members; absent otherwise
+     * @param team the team whose jobs it admits; absent if it enrols members
      * @param token the secret, for `murmur join` or `security.joinToken`; only in the response that creates it
      */
     public record JoinTokenDocument(
@@ -30,6 +31,7 @@ public final class JoinTokenDocuments {
             int used,
             boolean deliversKeys,
             @Nullable Boolean ephemeral,
+            @Nullable String team,
             @Nullable String token) {
         static JoinTokenDocument of(JoinTokens.Status status, @Nullable String token) {
             return new JoinTokenDocument(
@@ -39,6 +41,7 @@ public final class JoinTokenDocuments {
                     status.used(),
                     status.deliversKeys(),
                     status.ephemeral() ? true : null,
+                    status.team() == null ? null : status.team().team(),
                     token);
         }
     }

@@ -95,27 +95,56 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     }
 
     private ApiResponse create(ApiRequest request) throws ApiException {
-        long nowMillis = System.currentTimeMillis();
         boolean ephemeral = Boolean.parseBoolean(request.choice(EPHEMERAL));
         int uses = UNLIMITED.equals(request.sent(USES)) || (ephemeral && request.sent(USES) == null)
                 ? TokenTerms.UNLIMITED
                 : request.number(LIMITED_USES);
-        long untilMillis = NEVER.equals(request.sent(TTL)) || (ephemeral && request.sent(TTL) == null)
-                ? TokenTerms.NEVER
-                : nowMillis + request.duration(LIMITED_TTL).toMillis();
+        long untilMillis = untilMillis(request, ephemeral);
         List<HostPort> addresses = addresses(request);
         Issuing own = issuer();
         Delegation delegation = delegation();
         OwnerKey secret = OwnerKey.generate(new SecureRandom(), new Hasher());
         JoinToken token = node.config().security().deliverKey()
                 ? JoinToken.of(secret, own.trust().authority(), untilMillis, seeds(addresses, own, delegation))
-                : new JoinToken(secret, Bytes.NONE, untilMillis, addresses, false);
+                : new JoinToken(secret, Bytes.NONE, untilMillis, addresses, JoinToken.Kind.LASTING);
         if (ephemeral && !token.deliversKeys()) {
             throw ApiException.badRequest("an ephemeral token needs an issuer with security.deliverKey");
         }
         token = ephemeral ? token.asEphemeral() : token;
+        return add(own, token, token.terms(own.trust().authority(), uses));
+    }
+
+    /** Creates a team's token, which leads to this issuer, then to some gateways, and then to the other issuers. */
+    ApiResponse create(ApiRequest request, TeamGrant grant, List<HostPort> gateways) throws ApiException {
+        Issuing own = issuer();
+        Bytes authority = own.trust().authority();
+        List<HostPort> first =
+                Stream.concat(addresses(request).stream(), gateways.stream()).toList();
+        OwnerKey secret = OwnerKey.generate(new SecureRandom(), new Hasher());
+        JoinToken token = JoinToken.of(secret, authority, untilMillis(request, true), seeds(first, own, delegation()))
+                .forTeam();
+        return add(
+                own,
+                token,
+                new TokenTerms(
+                        secret.publicKey(),
+                        OwnerKey.idOf(authority),
+                        token.untilMillis(),
+                        TokenTerms.UNLIMITED,
+                        false,
+                        false,
+                        grant));
+    }
+
+    private static long untilMillis(ApiRequest request, boolean endless) throws ApiException {
+        return NEVER.equals(request.sent(TTL)) || (endless && request.sent(TTL) == null)
+                ? TokenTerms.NEVER
+                : System.currentTimeMillis() + request.duration(LIMITED_TTL).toMillis();
+    }
+
+    private static ApiResponse add(Issuing own, JoinToken token, TokenTerms terms) throws ApiException {
         try {
-            JoinTokens.Status added = own.tokens().add(token.terms(own.trust().authority(), uses), nowMillis);
+            JoinTokens.Status added = own.tokens().add(terms, System.currentTimeMillis());
             if (added == null) {
                 throw new ApiException(
                         ProblemKind.FULL,
@@ -189,7 +218,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         }
     }
 
-    private Issuing issuer() throws ApiException {
+    Issuing issuer() throws ApiException {
         if (issuing == null || !issuing.delegation().isIssuer()) {
             throw new ApiException(
                     ProblemKind.NOT_AN_ISSUER,
@@ -225,7 +254,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                 : ". Run this at an issuer: " + live;
     }
 
-    private static ApiException notSaved(IOException cause) {
+    static ApiException notSaved(IOException cause) {
         return new ApiException(ProblemKind.NOT_SAVED, "cannot save the join tokens: " + cause);
     }
 }

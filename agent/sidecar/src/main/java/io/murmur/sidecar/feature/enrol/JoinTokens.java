@@ -102,7 +102,8 @@ public final class JoinTokens {
             int used,
             boolean deliversKeys,
             boolean ephemeral,
-            boolean deleted) {}
+            boolean deleted,
+            @Nullable TeamGrant team) {}
 
     /**
      * Loads the tokens in a directory, which need not exist. A token whose files are unreadable enrols nobody.
@@ -245,7 +246,8 @@ public final class JoinTokens {
                 token.used(),
                 terms.deliversKeys(),
                 terms.ephemeral(),
-                token.isDeleted() || terms.authority() != authorityId());
+                token.isDeleted() || terms.authority() != authorityId(),
+                terms.team());
     }
 
     /** Returns the tokens that are not deleted, the first to expire first. */
@@ -273,7 +275,7 @@ public final class JoinTokens {
     /** Records that an agent uses a token, or returns why it may not. An agent counts once, however often it retries. */
     synchronized @Nullable Denial use(long id, long agent, long nowMillis) throws IOException {
         StoredToken token = tokens.get(id);
-        if (token == null) {
+        if (token == null || token.record().terms().team() != null) {
             return Denial.UNKNOWN_TOKEN;
         }
         TokenRecord record = token.record();

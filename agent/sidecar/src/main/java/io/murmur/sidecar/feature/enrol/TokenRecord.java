@@ -28,6 +28,9 @@ record TokenRecord(
     /** The record of an ephemeral token, with the same fields. */
     private static final int EPHEMERAL_FORMAT = 2;
 
+    /** The record of a team's token. Its grant follows the other terms. */
+    static final int TEAM_FORMAT = 3;
+
     /**
      * The uses at one issuer. Both numbers only grow.
      *
@@ -105,16 +108,18 @@ record TokenRecord(
     }
 
     RecordWriter write() {
+        TeamGrant team = terms.team();
         RecordWriter to = new RecordWriter()
-                .u8(terms.ephemeral() ? EPHEMERAL_FORMAT : FORMAT)
+                .u8(team != null ? TEAM_FORMAT : terms.ephemeral() ? EPHEMERAL_FORMAT : FORMAT)
                 .bytes(terms.key())
                 .u64(terms.authority())
                 .u64(terms.untilMillis())
                 .u32(terms.uses())
-                .u8(terms.deliversKeys() ? 1 : 0)
-                .u64(deletedMillis)
-                .u8(longLived ? 1 : 0)
-                .u8(tallies.size());
+                .u8(terms.deliversKeys() ? 1 : 0);
+        if (team != null) {
+            team.write(to);
+        }
+        to.u64(deletedMillis).u8(longLived ? 1 : 0).u8(tallies.size());
         new TreeMap<>(tallies)
                 .forEach((issuer, tally) -> to.u64(issuer).u32(tally.taken).u32(tally.returned));
         to.u8(sources.size());
@@ -125,14 +130,15 @@ record TokenRecord(
     /** Reads a record, which is valid only if the reader ends complete. */
     static TokenRecord read(RecordReader from) {
         int format = from.u8();
-        from.check(format == FORMAT || format == EPHEMERAL_FORMAT);
+        from.check(format >= FORMAT && format <= TEAM_FORMAT);
         TokenTerms terms = new TokenTerms(
                 from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 from.u64(),
                 from.u64(),
                 from.u32(),
                 from.u8() == 1,
-                format == EPHEMERAL_FORMAT);
+                format == EPHEMERAL_FORMAT,
+                format == TEAM_FORMAT ? TeamGrant.read(from) : null);
         long deletedMillis = from.u64();
         boolean longLived = from.u8() == 1;
         from.check(terms.untilMillis() > 0 && terms.uses() > 0 && deletedMillis > 0);

@@ -14,7 +14,7 @@ public final class LockDocuments {
      * An open session.
      *
      * @param session its id
-     * @param owner the name of the agent that opened it
+     * @param owner the name of the agent that opened it, or {@code TEAM/JOB}
      * @param ttlMillis how long it lasts after each renewal
      */
     public record SessionDocument(String session, String owner, long ttlMillis) {
@@ -62,7 +62,7 @@ public final class LockDocuments {
      * A session's hold on a lock.
      *
      * @param session its id
-     * @param owner the name of the agent that opened the session
+     * @param owner the name of the agent that opened the session, or {@code TEAM/JOB}
      * @param token the fencing token, which is higher than that of every earlier holder
      * @param value the text that the holder supplied, such as its address
      */

@@ -49,9 +49,9 @@ public final class CounterRoutes implements Feature {
     private static final long CLOSE_SECONDS = 5;
 
     /** How long a retry may have been under way, which its age omits. Clients give up after this time. */
-    private static final Duration TRANSIT_MAX = Duration.ofSeconds(10);
+    public static final Duration TRANSIT_MAX = Duration.ofSeconds(10);
 
-    private static final Parameter AGE = Parameter.duration(
+    public static final Parameter AGE = Parameter.duration(
             "age",
             "For a retry with an `id`: the time since the first attempt. The agent refuses it if it may have lost that id.",
             Duration.ZERO,

@@ -44,6 +44,7 @@ final class LocalServices implements AutoCloseable {
     private final TtlDeadlines deadlines;
     private final Map<String, Registration> services = new LinkedHashMap<>();
     private @Nullable ScheduledThreadPoolExecutor timer;
+    private int exempt;
 
     LocalServices(Node node, FactPublisher publisher, FeatureSignals signals) {
         this.node = node;
@@ -157,7 +158,12 @@ final class LocalServices implements AutoCloseable {
     }
 
     synchronized boolean hasCapacity() {
-        return services.size() < ServiceConfig.SERVICES_MAX;
+        return services.size() - exempt < ServiceConfig.SERVICES_MAX;
+    }
+
+    /** Sets how many services belong to teams, which have limits of their own. */
+    synchronized void exempt(int count) {
+        exempt = count;
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.service;
 
-import io.murmur.config.CheckSpec;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.IpLiteral;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +39,7 @@ public final class Registrations implements Feature {
     private final Catalogue catalogue;
     private final FactPublisher publisher;
     private final LocalServices local;
+    private final WorkerInstances workers;
     private final Applications applications;
     private final Announcements announcements;
 
@@ -60,6 +59,7 @@ public final class Registrations implements Feature {
         this.applications = applications;
         this.publisher = new FactPublisher(node);
         this.local = new LocalServices(node, publisher, signals);
+        this.workers = new WorkerInstances(local);
         this.announcements = new Announcements(
                 node.troubles(),
                 node.budget()::isSmall,
@@ -91,51 +91,8 @@ public final class Registrations implements Feature {
         return applications.write(application, "the service " + label, () -> local.undo(label), write);
     }
 
-    /** A worker's instance of a service, which is published until it is closed. */
-    public final class Held implements AutoCloseable {
-        private final ServiceSpec spec;
-        private final AtomicBoolean closed = new AtomicBoolean();
-
-        private Held(ServiceSpec spec) {
-            this.spec = spec;
-        }
-
-        public String id() {
-            return spec.id();
-        }
-
-        @Override
-        public void close() {
-            synchronized (local) {
-                if (!closed.getAndSet(true) && local.origin(spec.label()) == Origin.WORKER) {
-                    var _ = local.deregister(spec.label());
-                }
-            }
-        }
-    }
-
-    /**
-     * Publishes an instance without a port or a check, which no restart restores. Does not block. It gets the lowest
-     * free id, so that workers that come and go reuse the same keys.
-     */
-    public Held hold(String service, Map<String, String> tags) throws RegistrationException {
-        if (service.isEmpty()) {
-            throw new RegistrationException(Reason.INVALID, "a service needs a name");
-        }
-        synchronized (local) {
-            for (int number = 0; ; number++) {
-                ServiceSpec spec;
-                try {
-                    spec = new ServiceSpec(service, "worker-" + number, "", 0, new Tags(tags), CheckSpec.NONE);
-                } catch (IllegalArgumentException e) {
-                    throw new RegistrationException(Reason.INVALID, String.valueOf(e.getMessage()));
-                }
-                if (local.origin(spec.label()) == null) {
-                    var _ = local.register(spec, Origin.WORKER);
-                    return new Held(spec);
-                }
-            }
-        }
+    public WorkerInstances workers() {
+        return workers;
     }
 
     /** Deregisters a service. Returns the outcome of the deletion, or null if the agent has no such service. */

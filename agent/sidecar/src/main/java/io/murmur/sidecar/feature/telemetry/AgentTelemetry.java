@@ -247,7 +247,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
             case KEYRING, AUTHORITY -> AgentTrouble.KEYRING;
             case WAITING -> AgentTrouble.WAITING;
             case ISOLATED -> AgentTrouble.ISOLATED;
-            case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
+            case SEEDS, ADDRESS, GATEWAY -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case ENROLMENT, DELEGATION, ISSUER -> AgentTrouble.ENROLMENT;
             case RENEWAL -> AgentTrouble.RENEWAL;

@@ -390,7 +390,11 @@ public final class Node implements AutoCloseable {
      * {@code wanted} or the timeout passes.
      */
     public CompletableFuture<Integer> awaitCopies(Entry entry, int wanted, long timeoutNanos) {
-        return await((agent, now) -> host.saves.confirm(agent, now, List.of(entry), wanted, timeoutNanos))
+        return awaitCopies(List.of(entry), wanted, timeoutNanos);
+    }
+
+    public CompletableFuture<Integer> awaitCopies(List<Entry> entries, int wanted, long timeoutNanos) {
+        return await((agent, now) -> host.saves.confirm(agent, now, entries, wanted, timeoutNanos))
                 .thenApply(Confirmed::copies);
     }
 

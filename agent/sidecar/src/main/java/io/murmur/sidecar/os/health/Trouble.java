@@ -54,6 +54,8 @@ public enum Trouble {
     CERTIFICATE(true),
     /** The ledger is not founded, or a shard lacks a leader, a member or space. Gossip is unaffected. */
     LEDGER(true),
+    /** The agent cannot open the TCP port for teams' jobs. */
+    GATEWAY(true),
     /** The audit log cannot be written. */
     AUDIT(true),
     /** The API has closed connections, because their output was unread or direct memory ran out. */

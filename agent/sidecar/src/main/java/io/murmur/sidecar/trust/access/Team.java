@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.access;
 
+import io.murmur.config.Size;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.PartKey;
 import io.murmur.protocol.state.Entry;
@@ -14,7 +15,9 @@ public final class Team {
     public static final String NAME_RULE = "up to 24 lower-case letters and digits, with single dashes between them";
 
     public static final long QUOTA_DEFAULT = 4 << 20;
-    public static final long QUOTA_MIN = 64 << 10;
+
+    /** The largest batch must fit into a gateway's share of it. */
+    private static final Size QUOTA_MIN = new Size(512 << 10);
 
     /** Without a dash at its end or two in a row, so that no team's services start like another's. */
     private static final Pattern NAME = Pattern.compile("(?=.{1,24}\\z)[a-z0-9]+(-[a-z0-9]+)*");
@@ -25,6 +28,15 @@ public final class Team {
 
     public static boolean isName(String team) {
         return NAME.matcher(team).matches();
+    }
+
+    /** @throws IllegalArgumentException if the text is no size, or too small */
+    public static long parseQuota(String text) {
+        long bytes = Size.parse(text).bytes();
+        if (bytes < QUOTA_MIN.bytes()) {
+            throw new IllegalArgumentException("a quota has at least " + QUOTA_MIN);
+        }
+        return bytes;
     }
 
     /** Returns the prefix of a team's keys, locks and values that merge. */

@@ -186,6 +186,8 @@ final class OpenApi {
                     case "{aggregate}" ->
                         "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`.";
                     case "{trace}" -> "The id of the trace: 32 hexadecimal digits.";
+                    case "{team}" -> "The name of the team.";
+                    case "{job}" -> "The name of the job, or `TEAM/JOB`.";
                     case "{tag}" -> "The name of the tag.";
                     case "{voter}" -> "The name or id of the voter.";
                     default -> throw new AssertionError("describe the parameter of " + route.path() + " here");

@@ -40,7 +40,17 @@ class ServerIT {
         RouteTable table = new RouteTable(List.of(routes));
         RequestGuard guard = new RequestGuard(100, false, List::of);
         return new ServerContext(
-                table, guard, Access.OPEN, 100, BodyBudget.forHeap(100), output, new Watchers(1), threads, null);
+                table,
+                guard,
+                Access.OPEN,
+                100,
+                BodyBudget.forHeap(100),
+                output,
+                new Watchers(1),
+                threads,
+                new Paces(() -> 100),
+                null,
+                null);
     }
 
     /** Returns a listener with a short idle timeout. */

@@ -89,6 +89,8 @@ final class SyntheticSwarm implements AutoCloseable {
                         OutputBudget.forJvm(new Troubles()),
                         new Watchers(10),
                         threads,
+                        new Paces(() -> 100),
+                        null,
                         null));
     }
 

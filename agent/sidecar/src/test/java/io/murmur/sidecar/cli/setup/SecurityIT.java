@@ -223,7 +223,7 @@ class SecurityIT {
                         parsed.fingerprint(),
                         parsed.untilMillis(),
                         List.of(issuer.node().config().agent().bind()),
-                        false)
+                        JoinToken.Kind.LASTING)
                 .text();
     }
 
@@ -289,7 +289,7 @@ class SecurityIT {
                         both.fingerprint(),
                         both.untilMillis(),
                         both.seeds().subList(0, 1),
-                        false)
+                        JoinToken.Kind.LASTING)
                 .text();
         swarm.setUp("pod", "join", atBen).expect(0);
         swarm.leave(ben);

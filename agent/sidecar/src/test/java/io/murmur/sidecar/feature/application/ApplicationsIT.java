@@ -155,7 +155,7 @@ class ApplicationsIT {
         }
         Sidecar agent = swarm.start("{store: {dataDir: '%s'}}".formatted(directory));
         long id = agent.node().self().id();
-        var _ = agent.registrations().hold("search", Map.of());
+        var _ = agent.registrations().workers().hold("search", Map.of(), "");
         agent.registrations().updateTags(tags -> tags.with("role", "busy")).join();
         Requests api = Requests.to(peer);
         Eventually.until(
@@ -177,7 +177,7 @@ class ApplicationsIT {
         Requests.to(agent).put("/v1/services/web", "{\"port\": 80}");
         App app = App.at(agent);
         app.put("services/web", "{\"port\": 81}");
-        var _ = agent.registrations().hold("search", Map.of());
+        var _ = agent.registrations().workers().hold("search", Map.of(), "");
         Eventually.until(() -> ports(agent).size() == 2);
 
         swarm.leave(agent);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -54,7 +55,11 @@ public final class FrameClient implements AutoCloseable {
 
     /** Returns a connection that is ready for frames. */
     public static FrameClient open(Sidecar agent, String query) throws IOException {
-        FrameClient client = to(agent);
+        return open(Requests.to(agent).address(), query);
+    }
+
+    public static FrameClient open(InetSocketAddress api, String query) throws IOException {
+        FrameClient client = of(new Socket(api.getAddress(), api.getPort()));
         assertEquals(101, client.upgrade(query, ""));
         return client;
     }

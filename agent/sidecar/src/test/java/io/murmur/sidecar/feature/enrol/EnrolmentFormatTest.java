@@ -169,7 +169,8 @@ class EnrolmentFormatTest {
         Bytes written = bytes("AcqTrBcFGHBx1nuDx/8O/oEI6OxFMFdddyaHkzPb2r58AAABumDTOAEAAAACpmX7c7IsSqw=");
         Files.write(folder.resolve(Encodings.hex(token.id()) + ".token"), written.toArray());
         assertEquals(
-                List.of(new JoinTokens.Status(token.id(), key(4).publicKey(), NOW + 1, 2, 1, false, false, false)),
+                List.of(new JoinTokens.Status(
+                        token.id(), key(4).publicKey(), NOW + 1, 2, 1, false, false, false, null)),
                 new JoinTokens(folder, 1, trust::authority).list());
     }
 

@@ -351,7 +351,7 @@ class JoinTokensTest {
     @Test
     void anEphemeralTokenHasFormat2AndNoIssuerMakesItLasting() {
         TokenTerms lasting = new TokenTerms(newKey().publicKey(), 7, 100, 5, true);
-        TokenRecord ephemeral = TokenRecord.of(new TokenTerms(lasting.key(), 7, 100, 5, true, true));
+        TokenRecord ephemeral = TokenRecord.of(new TokenTerms(lasting.key(), 7, 100, 5, true, true, null));
         byte[] written = TokenRecord.of(lasting).write().toArray();
         written[0] = 2;
         assertEquals(Bytes.of(written), ephemeral.write().toBytes());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Requests;
-import io.murmur.sidecar.feature.service.Registrations.Held;
+import io.murmur.sidecar.feature.service.WorkerInstances.Held;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.InBothTopologies;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -51,8 +51,8 @@ class TagListsIT extends InBothTopologies {
     void workersReuseTheirIdsAndAreNoTargets() throws Exception {
         Registrations owner = swarm.start().registrations();
         Requests other = Requests.to(swarm.start());
-        Held first = owner.hold("search", Map.of());
-        Held second = owner.hold("search", Map.of("skills", "a,b"));
+        Held first = owner.workers().hold("search", Map.of(), "");
+        Held second = owner.workers().hold("search", Map.of("skills", "a,b"), "");
         Eventually.until(
                 () -> other.get("/v1/services/search?where=skills=b").body().contains(second.id()));
         assertEquals(
@@ -62,7 +62,7 @@ class TagListsIT extends InBothTopologies {
                         .strip());
 
         first.close();
-        Held third = owner.hold("search", Map.of());
+        Held third = owner.workers().hold("search", Map.of(), "");
         first.close();
         second.close();
 
@@ -71,7 +71,7 @@ class TagListsIT extends InBothTopologies {
                 .map(instance -> instance.spec().id())
                 .toList()
                 .equals(List.of(third.id())));
-        assertThrows(RegistrationException.class, () -> owner.hold("No Label", Map.of()));
+        assertThrows(RegistrationException.class, () -> owner.workers().hold("No Label", Map.of(), ""));
         assertThrows(RegistrationException.class, () -> owner.deregister("search/" + third.id()));
     }
 }

@@ -1,4 +1,4 @@
-package io.murmur.ledger.link;
+package io.murmur.ledger.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -40,12 +40,12 @@ import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
 /** A P-256 key derived from a secret, with the certificate that TLS requires. */
-record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
+public record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
     /** The extension with an agent's proof of identity. The arc 2.25 holds UUIDs, and needs no registration. */
     private static final String PROOF = "2.25.217398152830841526603915472608123905417";
 
     /** Returns the key of a secret, with a self-signed certificate. */
-    static DerivedCertificate of(Bytes secret) {
+    public static DerivedCertificate of(Bytes secret) {
         X9ECParameters curve = CustomNamedCurves.getByName("secp256r1");
         HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
         hkdf.init(new HKDFParameters(secret.toArray(), new byte[0], "murmur 2026 v1 ledger tls".getBytes(UTF_8)));
@@ -67,7 +67,7 @@ record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
     }
 
     /** Returns an agent's own key, with a certificate that carries its proof of identity and is signed by this key. */
-    DerivedCertificate issue(DerivedCertificate own, Bytes proof) {
+    public DerivedCertificate issue(DerivedCertificate own, Bytes proof) {
         try {
             var subject = SubjectPublicKeyInfo.getInstance(
                     publicKeyOf(own.certificate).toArray());
@@ -78,7 +78,7 @@ record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
     }
 
     /** Returns whether the holder of a certificate's key must know this key: it is the same one, or was issued by it. */
-    boolean vouchesFor(X509Certificate other) {
+    public boolean vouchesFor(X509Certificate other) {
         if (other.getPublicKey().equals(certificate.getPublicKey())) {
             return true;
         }
@@ -91,16 +91,16 @@ record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
     }
 
     /** Returns a name that differs for each certificate. */
-    String alias() {
+    public String alias() {
         return HexFormat.of().formatHex(certificate.getSignature());
     }
 
-    static Bytes publicKeyOf(X509Certificate certificate) {
+    public static Bytes publicKeyOf(X509Certificate certificate) {
         return Bytes.of(certificate.getPublicKey().getEncoded());
     }
 
     /** Returns the proof of identity in a certificate; empty if it has none. */
-    static Bytes proofOf(X509Certificate certificate) {
+    public static Bytes proofOf(X509Certificate certificate) {
         byte[] value = certificate.getExtensionValue(PROOF);
         return value == null
                 ? Bytes.NONE

@@ -1,0 +1,26 @@
+package io.murmur.sidecar.api.http;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+
+/** The {@link Pace} of each team that has used this agent, at any of its listeners. Thread-safe. */
+public final class Paces {
+    private final IntSupplier perSecond;
+
+    /** Only operators create teams. */
+    private final Map<String, Pace> byTeam = new ConcurrentHashMap<>();
+
+    public Paces(IntSupplier perSecond) {
+        this.perSecond = perSecond;
+    }
+
+    public Pace of(String team) {
+        return byTeam.computeIfAbsent(team, _ -> new Pace(team, perSecond));
+    }
+
+    public Set<String> teams() {
+        return Set.copyOf(byTeam.keySet());
+    }
+}

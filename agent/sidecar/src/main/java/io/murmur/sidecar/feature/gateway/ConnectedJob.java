@@ -1,0 +1,151 @@
+package io.murmur.sidecar.feature.gateway;
+
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.GatewayServer;
+import io.murmur.sidecar.api.http.RemoteJob;
+import io.murmur.sidecar.feature.call.Workers;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.access.Caller;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** A job at this gateway: its control connection, and the others. Changes only on their event loop. */
+public final class ConnectedJob implements RemoteJob {
+    private static final System.Logger LOG = System.getLogger(ConnectedJob.class.getName());
+
+    /** A sandbox that vanishes closes no connection, and its workers would swallow calls. */
+    private static final int UNANSWERED_MAX = 10;
+
+    private static final long MOVING_POLL_MILLIS = 20;
+
+    final Channel control;
+    final Bytes ticket;
+    private final Caller caller;
+    private final long token;
+    private final boolean moved;
+    private final Workers workers;
+    private final String address;
+    private final long sinceMillis = System.currentTimeMillis();
+    private final long sinceNanos = System.nanoTime();
+    private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
+    private volatile Stage stage = Stage.HERE;
+    private int unanswered;
+
+    private enum Stage {
+        HERE,
+        /** Another gateway has admitted it, but its workers must respond to their calls here. */
+        MOVING,
+        /** Only its last requests are still here. */
+        GONE
+    }
+
+    ConnectedJob(Channel control, Bytes ticket, Caller caller, Login.Control login, Workers workers) {
+        this.control = control;
+        this.ticket = ticket;
+        this.caller = caller;
+        this.token = login.token();
+        this.moved = login.moved();
+        this.workers = workers;
+        this.address = Addresses.text((InetSocketAddress) control.remoteAddress());
+        LOG.log(System.Logger.Level.INFO, "the job {0} has connected from {1}", caller.name(), address);
+        var _ = control.closeFuture().addListener(_ -> {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "the job {0} has {1}",
+                    caller.name(),
+                    isMoving() ? "moved" : "disconnected");
+            closeConnections();
+        });
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    public long token() {
+        return token;
+    }
+
+    public String address() {
+        return address;
+    }
+
+    public long sinceMillis() {
+        return sinceMillis;
+    }
+
+    public int connections() {
+        return 1 + connections.size();
+    }
+
+    @Override
+    public boolean isMoving() {
+        return stage != Stage.HERE;
+    }
+
+    @Override
+    public boolean mayHaveBeenElsewhere(Duration within) {
+        return stage == Stage.GONE || (moved && System.nanoTime() - sinceNanos < within.toNanos());
+    }
+
+    void add(Channel connection) {
+        connections.add(connection);
+        var _ = connection.closeFuture().addListener(_ -> connections.remove(connection));
+        if (stage == Stage.GONE) {
+            GatewayServer.retire(connection);
+        }
+    }
+
+    /** Sends the periodic verdict. */
+    void send(Stance stance) {
+        if (++unanswered > UNANSWERED_MAX || (stage == Stage.GONE && connections.isEmpty())) {
+            var _ = control.close();
+        } else {
+            Verdict.Kind kind = stage == Stage.GONE
+                    ? Verdict.Kind.GO
+                    : stance.reason().isEmpty() ? Verdict.Kind.STAY : Verdict.Kind.MOVE;
+            var _ = control.writeAndFlush(
+                    Unpooled.wrappedBuffer(new Verdict(kind, stance.reason(), ticket, stance.gateways()).encode()));
+        }
+    }
+
+    /** Handles the tunnel's response to a verdict. */
+    void onResponse(int response, Stance stance) {
+        unanswered = 0;
+        if (response == Verdict.READY && stage == Stage.HERE) {
+            stage = Stage.MOVING;
+            goOnceIdle(stance, System.nanoTime() + stance.grace().toNanos());
+        }
+    }
+
+    private void goOnceIdle(Stance stance, long endNanos) {
+        if (control.isActive() && (workers.drain(caller) || System.nanoTime() - endNanos > 0)) {
+            stage = Stage.GONE;
+            var _ = control.writeAndFlush(Unpooled.wrappedBuffer(
+                    new Verdict(Verdict.Kind.GO, stance.reason(), ticket, stance.gateways()).encode()));
+            connections.forEach(GatewayServer::retire);
+        } else if (control.isActive()) {
+            var _ = control.eventLoop()
+                    .schedule(() -> goOnceIdle(stance, endNanos), MOVING_POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Ends the job here, whether or not its tunnel obeys. Thread-safe. */
+    public void stop(String reason) {
+        LOG.log(System.Logger.Level.INFO, "stopping the job {0}: {1}", caller.name(), reason);
+        LoginHandler.refuse(control, new Verdict(Verdict.Kind.STOP, reason, Bytes.NONE, List.of()));
+        closeConnections();
+    }
+
+    private void closeConnections() {
+        for (Channel connection : connections) {
+            var _ = connection.close();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.murmur.sidecar.feature.team;
+
+import static io.murmur.sidecar.feature.call.Calling.assertKind;
+import static io.murmur.sidecar.feature.call.Calling.inBackground;
+import static io.murmur.sidecar.feature.team.TeamSwarm.api;
+import static io.murmur.sidecar.feature.team.TeamSwarm.field;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.HostPort;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.cli.team.Tunnel;
+import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
+import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestSwarm;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A job outlasts its gateway. */
+@Timeout(180)
+class TeamFailoverIT {
+    @AutoClose
+    private final TeamSwarm swarm;
+
+    private final String token;
+
+    TeamFailoverIT(@TempDir Path folder) throws Exception {
+        swarm = new TeamSwarm(folder, true, Map.of());
+        token = swarm.invite("a");
+    }
+
+    @Test
+    void afterAKillAJobHasItsLockAndWritesAndAddsNothingTwice() throws Exception {
+        Tunnel job = swarm.job(token, "one");
+        Sidecar first = swarm.gatewayOf(job);
+        String session = field(api(job).post("/v1/sessions?ttl=1m", ""), "session");
+        String fence = field(api(job).put("/v1/locks/l?session=" + session, ""), "token");
+        String addition = "{\"amount\": 1, \"id\": \"x\"}";
+        assertEquals("1", field(api(job).post("/v1/counters/c", addition), "value"));
+        assertEquals("1", field(api(job).post("/v1/counters/c?age=1ms", addition), "value"));
+        field(api(job).post("/v1/entries", "{\"changes\": [{\"key\": \"k\", \"value\": \"v\"}]}"), "entries");
+
+        swarm.servers.kill(List.of(first));
+        HostPort dead = HostPort.parse(TestSwarm.address(first));
+        Eventually.until(() -> job.gateway() != null && !dead.equals(job.gateway()));
+        assertEquals("v", field(api(job).get("/v1/entries/k"), "value"));
+        assertKind("outcome-unknown", api(job).post("/v1/counters/c?age=1ms", addition));
+        assertEquals("1", field(api(job).get("/v1/counters/c"), "value"));
+        Eventually.until(() -> api(job).put("/v1/sessions/" + session, "").statusCode() == 200);
+        assertEquals(fence, field(api(job).put("/v1/locks/l?session=" + session, ""), "token"));
+    }
+
+    @Test
+    void aDrainFinishesAJobsCallsInBothDirectionsAndThenMovesIt() throws Exception {
+        Sidecar leaving = swarm.servers.agent("ben");
+        Tunnel worker = swarm.jobAt(leaving, token, "worker");
+        Tunnel caller = swarm.jobAt(leaving, token, "caller");
+        try (Events calls = api(worker).events("/v1/calls/job", null)) {
+            calls.next("ready", WorkerDocument.class);
+            var response = inBackground(() -> api(caller).post("/v1/calls?service=job&wait=true", ""));
+            String id = calls.next("call", IncomingCallDocument.class).id();
+            HostPort before = worker.gateway();
+            var left = inBackground(() -> leaving.leave());
+
+            Eventually.until(() -> caller.gateway() != null && !caller.gateway().equals(before));
+            assertEquals(200, api(caller).put("/v1/entries/k", "v").statusCode());
+            assertEquals(before, worker.gateway());
+            assertEquals(
+                    204, api(worker).post("/v1/call-responses/" + id, "done").statusCode());
+            assertEquals("done", response.get().body());
+            assertTrue(left.get());
+            Eventually.until(() -> worker.gateway() != null && !worker.gateway().equals(before));
+            assertEquals("v", field(api(worker).get("/v1/entries/k"), "value"));
+        }
+    }
+}
