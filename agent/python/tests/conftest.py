@@ -25,7 +25,7 @@ class Swarm:
 
 
 def pytest_configure() -> None:
-    for variable in ("MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "TRACEPARENT", "TRACESTATE"):
+    for variable in ("MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "TRACEPARENT", "TRACESTATE", "BAGGAGE"):
         os.environ.pop(variable, None)
     os.environ["MURMUR_API_DRAIN"] = "1s"  # an abandoned call must not delay the end of its agent
     # Programs that tests start import the checkout's package.

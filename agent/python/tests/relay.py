@@ -1,6 +1,7 @@
 """A TCP relay between a client and a real agent, which fails on request."""
 
 import contextlib
+import json
 import socket
 import threading
 from urllib.parse import urlsplit
@@ -29,11 +30,15 @@ class Relay:
         """Closes the connection of the next request that starts like this, which the agent never sees."""
         self._dropped = request
 
-    def refuse_as_busy(self, request: bytes, retry_after: int) -> None:
-        """Responds with 429 to the next request that starts like this, which the agent never sees."""
-        body = b'{"type": "urn:murmur:problem:busy", "title": "The agent is busy", "status": 429, "detail": "retry"}'
-        head = b"HTTP/1.1 429 Too Many Requests\r\nRetry-After: %d\r\nConnection: close\r\nContent-Length: %d\r\n\r\n"
-        self._refusal = (request, head % (retry_after, len(body)) + body)
+    def refuse(self, request: bytes, status: int, kind: str, retry_after: int = 0) -> None:
+        """Responds with a problem to the next request that starts like this, which the agent never sees.
+
+        The status 200 makes it a stream's error event.
+        """
+        body = json.dumps({"type": f"urn:murmur:problem:{kind}", "status": status, "detail": "refused"}).encode()
+        body = b"event: error\ndata: %s\n\n" % body if status == 200 else body
+        head = b"HTTP/1.1 %d Refused\r\nRetry-After: %d\r\nConnection: close\r\nContent-Length: %d\r\n\r\n"
+        self._refusal = (request, head % (status, retry_after, len(body)) + body)
 
     def cut(self) -> None:
         """Closes all connections, and each new one, until `mend`."""

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
-from murmur import Client, OutcomeUnknown, Transaction, Unavailable
+from murmur import Client, MurmurError, OutcomeUnknown, Transaction, Unavailable
 from relay import Relay
 from support import eventually
 
@@ -48,11 +48,42 @@ def test_a_write_that_the_agent_rejects_for_now_is_retried(clients: list[Client]
 
 
 def test_a_retry_waits_for_as_long_as_the_agent_asks(relayed: Client, relay: Relay, name: str) -> None:
-    relay.refuse_as_busy(b"PUT", retry_after=2)
+    relay.refuse(b"PUT", 429, "busy", retry_after=2)
     began = time.monotonic()
     relayed.entries.put(name, "x")
     assert time.monotonic() - began >= 2
     assert relay.count(b"PUT") == 2
+
+
+@pytest.mark.parametrize(("status", "kind"), [(503, "leaving"), (429, "team-limit")])
+def test_what_is_refused_for_the_moment_is_retried(
+    relayed: Client, relay: Relay, name: str, status: int, kind: str
+) -> None:
+    relay.refuse(b"GET /v1/calls/", status, kind)
+    with relayed.calls.serve(name)(lambda call: iter([call.value])):
+        relay.refuse(b"POST /v1/calls?", status, kind)
+        assert relayed.calls.call(name, "a", wait=True).text == "a"
+        relay.refuse(b"POST /v1/call-streams?", status, kind)
+        assert [part.text for part in relayed.calls.stream(name, "b", wait=True)] == ["b"]
+    relay.refuse(b"PUT", status, kind)
+    relayed.entries.put(name, "x")
+    assert [
+        relay.count(each) for each in (b"GET /v1/calls/", b"POST /v1/calls?", b"POST /v1/call-streams?", b"PUT")
+    ] == [2] * 4
+
+
+def test_a_stream_is_retried_if_its_agent_leaves_while_it_waits(relayed: Client, relay: Relay, name: str) -> None:
+    with relayed.calls.serve(name)(lambda call: call.value):
+        relay.refuse(b"POST /v1/call-streams?", 200, "leaving")
+        assert [part.text for part in relayed.calls.stream(name, "a", wait=True)] == ["a"]
+    assert relay.count(b"POST /v1/call-streams?") == 2
+
+
+def test_a_write_over_the_quota_is_not_retried(relayed: Client, relay: Relay, name: str) -> None:
+    relay.refuse(b"PUT", 507, "quota")
+    with pytest.raises(MurmurError) as refusal:
+        relayed.entries.put(name, "x")
+    assert (type(refusal.value), refusal.value.kind) == (MurmurError, "quota")
 
 
 def test_a_hanging_agent_leaves_only_a_write_in_doubt(relay: Relay, name: str) -> None:

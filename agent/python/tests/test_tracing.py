@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from opentelemetry import trace
+from opentelemetry import baggage, context, trace
 
 import murmur
+from relay import Relay
 from support import TIMEOUT
 
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -58,8 +59,8 @@ def sent(method: str = "POST") -> list[tuple[str | None, str | None]]:
 
 
 def span(trace_id: str) -> trace.Span:
-    context = trace.SpanContext(int(trace_id, 16), 7, False, trace.TraceFlags(1), trace.TraceState([("c", "d")]))
-    return trace.NonRecordingSpan(context)
+    ids = trace.SpanContext(int(trace_id, 16), 7, False, trace.TraceFlags(1), trace.TraceState([("c", "d")]))
+    return trace.NonRecordingSpan(ids)
 
 
 def test_the_current_span_comes_before_the_environment(api: str, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -103,6 +104,58 @@ assert "opentelemetry" not in sys.modules
 """
     subprocess.run([sys.executable, "-c", program], check=True, timeout=TIMEOUT)
     assert sent() == [(DELIVERED, None)]
+
+
+def test_a_function_continues_its_calls_context_in_spans_and_nested_calls(
+    clients: list[murmur.Client], name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("TRACEPARENT", DELIVERED)  # the worker's process was started in the same trace
+
+    def inner(call: murmur.Call) -> str:
+        current = trace.get_current_span().get_span_context()
+        state = current.trace_state.to_header()
+        return f"{current.trace_id:032x} {state} {baggage.get_baggage('id')} {call.baggage} {call.team}"
+
+    def outer(call: murmur.Call) -> str:
+        return clients[1].calls.call(name + "-inner", wait=True).text
+
+    with (
+        clients[4].calls.serve(name + "-inner")(inner),
+        clients[1].calls.serve(name)(outer),
+        trace.use_span(span(TRACE)),
+    ):
+        token = context.attach(baggage.set_baggage("id", "s 1"))
+        try:
+            assert clients[0].calls.call(name, wait=True).text == f"{TRACE} c=d s 1 id=s%201 None"
+        finally:
+            context.detach(token)
+
+
+def test_only_calls_carry_baggage_and_only_the_whole_members_that_fit(
+    relayed: murmur.Client, relay: Relay, name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    fitting = "a=1,b=" + "x" * 2042
+    monkeypatch.setenv("BAGGAGE", f"long={'x' * 9000}, bad=\u00e9\nHost: other,{fitting},c=3")
+    with relayed.calls.serve(name)(lambda call: call.baggage or ""):
+        assert relayed.calls.call(name, wait=True).text == fitting
+        assert "".join(part.text for part in relayed.calls.stream(name, wait=True)) == fitting
+    relayed.entries.put(name, "x")
+    assert sum(b"baggage:" in request for request in relay.requests) == 2
+
+
+def test_nested_calls_have_the_context_without_opentelemetry(client: murmur.Client, name: str) -> None:
+    program = f"""
+import murmur, os, sys
+def outer(call):
+    del os.environ["TRACEPARENT"], os.environ["TRACESTATE"], os.environ["BAGGAGE"]
+    return m.calls.call("{name}-inner", wait=True).text
+os.environ.update(TRACEPARENT="{DELIVERED}", TRACESTATE="a=b", BAGGAGE="id=1;p")
+with murmur.Client("{client.api}") as m, m.calls.serve("{name}")(outer):
+    with m.calls.serve("{name}-inner")(lambda call: call.tracestate + " " + call.baggage):
+        assert m.calls.call("{name}", wait=True).text == "a=b id=1;p"
+assert "opentelemetry" not in sys.modules
+"""
+    subprocess.run([sys.executable, "-c", program], check=True, timeout=TIMEOUT)
 
 
 def test_the_context_changes_neither_equality_nor_patterns() -> None:

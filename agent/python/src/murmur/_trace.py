@@ -1,18 +1,20 @@
-"""W3C trace context: what requests send, and what watches deliver."""
+"""W3C trace context and baggage: what requests send, and what watches deliver."""
 
 import os
 import re
 import sys
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 
 _PARENT = re.compile(r"(?!ff|00.{53}.)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-[!-~]*)?")
-_STATE = re.compile(r"[\t -~]+")
+_MEMBER = re.compile(r"[\t -~]+")
+_STATE_BYTES_MAX, _BAGGAGE_BYTES_MAX = 512, 2048
 _TRACE_ID = slice(3, 35)
 
-_continued: ContextVar[str] = ContextVar("murmur_traceparent", default="")
+_continued: ContextVar[tuple[str, str] | None] = ContextVar("murmur_trace", default=None)
+_baggage: ContextVar[str | None] = ContextVar("murmur_baggage", default=None)
 background: ContextVar[bool] = ContextVar("murmur_background", default=False)
 """Set for heartbeats and watches, which would otherwise extend their creator's trace for as long as they run."""
 
@@ -23,44 +25,76 @@ class Traced:
 
     traceparent: str | None = field(default=None, kw_only=True, compare=False, repr=False)
 
-    @contextmanager
-    def trace(self) -> Iterator[None]:
+    def trace(self) -> AbstractContextManager[None]:
         """Continues its trace: requests and OpenTelemetry spans within the block become its children."""
-        with ExitStack() as stack:
-            if self.traceparent and _current()[0][_TRACE_ID] != self.traceparent[_TRACE_ID]:
-                stack.callback(_continued.reset, _continued.set(self.traceparent))
-                if _uses_opentelemetry():
-                    from opentelemetry import context
-                    from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
+        return continuing(self.traceparent)
 
-                    parent = TraceContextTextMapPropagator().extract(
-                        {"traceparent": self.traceparent}, context.get_current()
-                    )
-                    stack.callback(context.detach, context.attach(parent))
-            yield
+
+@contextmanager
+def continuing(parent: str | None, state: str | None = None, baggage: str | None = None) -> Iterator[None]:
+    """Makes a received context the current one. A current span of the same trace stays the parent."""
+    with ExitStack() as stack:
+        if parent and _PARENT.fullmatch(parent) and (_active() or [""])[0][_TRACE_ID] != parent[_TRACE_ID]:
+            stack.callback(_continued.reset, _continued.set((parent, state or "")))
+            if _uses_opentelemetry():
+                from opentelemetry import context
+                from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
+
+                carrier = {"traceparent": parent, "tracestate": state or ""}
+                traced = TraceContextTextMapPropagator().extract(carrier, context.get_current())
+                stack.callback(context.detach, context.attach(traced))
+        if baggage:
+            if _uses_opentelemetry():
+                from opentelemetry import context
+                from opentelemetry.baggage.propagation import W3CBaggagePropagator
+
+                stack.callback(context.detach, context.attach(W3CBaggagePropagator().extract({"baggage": baggage})))
+                baggage = ""  # so that what the program removes there is not sent on
+            stack.callback(_baggage.reset, _baggage.set(baggage))
+        yield
 
 
 def headers() -> list[tuple[bytes, bytes]]:
     """Returns the headers of the current context; none if it is absent or malformed."""
-    parent, state = ("", "") if background.get() else _current()
+    if background.get():
+        return []
+    parent, state = _active() or (os.environ.get("TRACEPARENT", "").strip(), os.environ.get("TRACESTATE", ""))
     if not _PARENT.fullmatch(parent):
         return []
-    sent = [(b"traceparent", parent.encode())]
-    return [*sent, (b"tracestate", state.encode())] if _STATE.fullmatch(state) else sent
+    return [(b"traceparent", parent.encode()), *_list_header(b"tracestate", state, _STATE_BYTES_MAX)]
+
+
+def baggage_headers() -> list[tuple[bytes, bytes]]:
+    """Returns the header of the current baggage, which only calls carry."""
+    carrier: dict[str, str] = {}
+    if _uses_opentelemetry():
+        from opentelemetry.baggage.propagation import W3CBaggagePropagator
+
+        W3CBaggagePropagator().inject(carrier)
+    if (baggage := carrier.get("baggage") or _baggage.get()) is None:
+        baggage = os.environ.get("BAGGAGE", "")
+    return _list_header(b"baggage", baggage, _BAGGAGE_BYTES_MAX)
+
+
+def _list_header(name: bytes, members: str, bytes_max: int) -> list[tuple[bytes, bytes]]:
+    """Keeps the whole members that fit, because the agent refuses a request with long headers."""
+    kept = ""
+    for member in map(str.strip, members.split(",")):
+        if _MEMBER.fullmatch(member) and len(kept) + len(member) <= bytes_max:
+            kept += member + ","
+    return [(name, kept[:-1].encode())] if kept else []
 
 
 def _uses_opentelemetry() -> bool:
-    """A program that has not imported it has no span, and should not pay for the import."""
-    return "opentelemetry.trace" in sys.modules
+    """A program that has not imported it has no span or baggage, and should not pay for the import."""
+    return "opentelemetry.context" in sys.modules
 
 
-def _current() -> tuple[str, str]:
+def _active() -> tuple[str, str] | None:
     if _uses_opentelemetry():
         from opentelemetry import trace
 
         span = trace.get_current_span().get_span_context()
         if span.is_valid:
             return f"00-{span.trace_id:032x}-{span.span_id:016x}-{span.trace_flags:02x}", span.trace_state.to_header()
-    if continued := _continued.get():
-        return continued, ""
-    return os.environ.get("TRACEPARENT", "").strip(), os.environ.get("TRACESTATE", "").strip()
+    return _continued.get()

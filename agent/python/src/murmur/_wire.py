@@ -35,7 +35,7 @@ _ERRORS_BY_KIND: dict[str, type[errors.MurmurError]] = {
     "held": errors.LockHeld,
     "no-session": errors.LockLost,
     # The other problems with status 429 are quotas, which waiting does not free.
-    **dict.fromkeys(("busy", "bodies", "events", "contended", "watchers", "calls"), errors.Unavailable),
+    **dict.fromkeys(("busy", "bodies", "events", "contended", "watchers", "calls", "team-limit"), errors.Unavailable),
 }
 _ERRORS_BY_STATUS: dict[int, type[errors.MurmurError]] = {
     401: errors.Denied,

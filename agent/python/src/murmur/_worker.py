@@ -77,6 +77,8 @@ class _Run:
 class _Serving(AsyncFeed[None]):
     """Runs the calls that a worker's stream delivers."""
 
+    stable_seconds = 0.25  # calls fail while a worker is away
+
     def __init__(self, connection: AsyncConnection, target: str, concurrency: int, function: Function) -> None:
         super().__init__(target, "", lambda _: None, sends_ready=True)
         self.stopping = asyncio.Event()

@@ -1,11 +1,12 @@
 """What a worker receives, and what its caller gets back."""
 
 import threading
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import Self
 
 from ._clock import now
-from ._trace import Traced
+from ._trace import Traced, continuing
 from ._wire import Document, Value, read_bytes, to_bytes
 from .errors import MurmurError
 
@@ -16,7 +17,8 @@ BODY_BYTES_MAX = 1 << 20
 class Call(Traced):
     """A call to respond to. `caller` is the calling agent's id, and `proven` tells whether a pair key proves it.
 
-    `caller_name` is only that agent's own word.
+    `caller_name` is only that agent's own word. For a call from a team's job, both are `TEAM/JOB`.
+    `team`, `job`, `tracestate` and `baggage` are `None` if the call has none.
     """
 
     value: bytes
@@ -25,6 +27,14 @@ class Call(Traced):
     proven: bool
     _deadline: float = field(repr=False, compare=False)
     _cancelled: threading.Event = field(default_factory=threading.Event, repr=False, compare=False)
+    team: str | None = field(default=None, kw_only=True)
+    job: str | None = field(default=None, kw_only=True)
+    tracestate: str | None = field(default=None, kw_only=True, compare=False, repr=False)
+    baggage: str | None = field(default=None, kw_only=True, compare=False, repr=False)
+
+    def trace(self) -> AbstractContextManager[None]:
+        """Continues its trace and baggage, as a worker does for its function."""
+        return continuing(self.traceparent, self.tracestate, self.baggage)
 
     @property
     def text(self) -> str:
@@ -47,7 +57,8 @@ class Call(Traced):
     @classmethod
     def _read(cls, d: Document, delay: float) -> Self:
         body, deadline = read_bytes(d, "body"), now() + d["timeoutMillis"] / 1000 - delay
-        return cls(body, d["caller"], d["callerName"], d["proven"], deadline, traceparent=d.get("traceparent"))
+        optional: Document = {name: d.get(name) for name in ("team", "job", "traceparent", "tracestate", "baggage")}
+        return cls(body, d["caller"], d["callerName"], d["proven"], deadline, **optional)
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,10 +37,16 @@ class Version:
 
 @dataclass(frozen=True, slots=True)
 class Access:
-    """The caller's role: `read`, `write` or `admin`. `tokens` is false if the API trusts every caller."""
+    """The caller's role: `read`, `write` or `admin`. `tokens` is false if the API trusts every caller.
+
+    Only a caller in a team has `team`, `job` and `ledger`, which tells whether the ledger and locks can work for it.
+    """
 
     role: str
     tokens: bool
+    team: str | None = field(default=None, kw_only=True)
+    job: str | None = field(default=None, kw_only=True)
+    ledger: bool | None = field(default=None, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)

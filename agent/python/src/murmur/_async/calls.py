@@ -13,6 +13,7 @@ import httpx
 
 from .._clock import Deadline, backoff
 from .._endpoint import CALLS_MAX
+from .._trace import baggage_headers
 from .._wire import (
     EventParser,
     Value,
@@ -82,21 +83,27 @@ class AsyncCalls:
         wait: bool = False,
     ) -> AsyncGenerator[CallPart, None]:
         """Makes a `call` when the iteration starts, and yields its parts. Closing the generator cancels the call."""
-        target, parser = "call-streams" + _selection(service, agent, where, idempotent), EventParser()
-        part = bytearray()
-        async with self._open(target, request, timeout, wait, streams=True) as response:
-            async for chunk in response.aiter_raw():
-                for event in parser.feed(chunk):
-                    if event.name == "part":
-                        part += read_bytes(event.data, "body")
-                        if not event.data.get("continues") or len(part) >= BODY_BYTES_MAX:
-                            yield CallPart(bytes(part))
-                            part.clear()
-                    elif event.name == "error":
-                        raise read_problem(event.data["status"], to_json(**event.data))
-                    elif event.name == "end":
-                        return
-        raise OutcomeUnknown("the stream ended before its response was complete", "disconnected")
+        target, deadline = "call-streams" + _selection(service, agent, where, idempotent), Deadline(timeout)
+        while True:
+            part, parser, refused = bytearray(), EventParser(), False
+            async with self._open(target, request, timeout, wait, streams=True) as response:
+                async for chunk in response.aiter_raw():
+                    for event in parser.feed(chunk):
+                        if event.name == "part":
+                            part += read_bytes(event.data, "body")
+                            if not event.data.get("continues") or len(part) >= BODY_BYTES_MAX:
+                                yield CallPart(bytes(part))
+                                part.clear()
+                        elif event.name == "error":
+                            error = read_problem(event.data["status"], to_json(**event.data))
+                            # A call that has waited for long already has its status when the agent leaves.
+                            if not (refused := error.kind == "leaving" and not deadline.passed):
+                                raise error
+                        elif event.name == "end":
+                            return
+            if not refused:
+                raise OutcomeUnknown("the stream ended before its response was complete", "disconnected")
+            timeout = max(deadline.left(timeout), 0.001)
 
     @overload
     def map(
@@ -185,10 +192,11 @@ class AsyncCalls:
         if not 0.001 <= timeout <= 3600:
             raise ValueError(f"timeout must be from 0.001 to 3600 seconds, not {timeout}")
         body, deadline, ticket = to_body(request, "request"), Deadline(timeout), next(self._tickets)
-        connection, pauses = self._connection, backoff()
+        connection, pauses, headers = self._connection, backoff(), baggage_headers()
         places = connection.endpoint.call_places[os.getpid()]
         line = self._lines.setdefault((os.getpid(), target), AsyncLine()) if wait else None
         connecting: Deadline | None = None
+        patience = connection.timeout  # counts only pauses, because a waiting call can be refused at any time
         while True:
             if line:
                 await line.enter(ticket, deadline)
@@ -200,12 +208,12 @@ class AsyncCalls:
                         f"{CALLS_MAX} requests are waiting for their calls; use map or wait", "calls", 429
                     )
                 seconds = max(deadline.left(3600), 0.001)
-                timed = extend(target, timeout=duration(seconds), wait=wait)
+                timed, limit = extend(target, timeout=duration(seconds), wait=wait), seconds + _GRACE_SECONDS
                 if streams:
-                    async with connection.stream(timed, "POST", body, seconds + _GRACE_SECONDS) as response:
+                    async with connection.stream(timed, "POST", body, limit, headers=headers) as response:
                         yield response
                 else:
-                    yield (response := await connection.exchange("POST", timed, body, (), seconds + _GRACE_SECONDS))
+                    yield (response := await connection.exchange("POST", timed, body, headers, limit))
                 return
             except OutcomeUnknown as error:
                 if error.kind != "timeout":
@@ -214,6 +222,13 @@ class AsyncCalls:
             except Unavailable as error:
                 if refused := wait and not response and error.kind in ("calls", "bodies", "connections"):
                     connecting = None
+                    continue
+                if not response and error.kind in ("leaving", "team-limit"):
+                    pause = error.retry_after + next(pauses)
+                    if pause >= deadline.left(patience):
+                        raise
+                    patience, connecting = patience - pause, None
+                    await sleep(pause)
                     continue
                 if error.kind != "unreachable":
                     raise

@@ -136,7 +136,8 @@ class AsyncClient:
 
     async def access(self) -> Access:
         document = await self._connection.get("access")
-        return Access(document["role"], document["tokens"])
+        optional = {name: document.get(name) for name in ("team", "job", "ledger")}
+        return Access(document["role"], document["tokens"], **optional)
 
     async def health(self) -> Health:
         return Health._read(await self._connection.get("health"))

@@ -158,7 +158,7 @@ class AsyncConnection:
         reusable = False
         try:
             response = await transport.handle_async_request(request)
-            content = await response.aread()
+            await response.aread()
             reusable = not self._closed and len(self._idle) < 2 * _CONCURRENT_REQUESTS
         except httpx.TransportError as error:
             raise self._failure(error) from error
@@ -170,33 +170,48 @@ class AsyncConnection:
         # An agent that is not ready still describes its health.
         if response.status_code < 300 or (response.status_code == 503 and target == "health"):
             return response
-        problem = read_problem(response.status_code, content)
-        seconds = response.headers.get("Retry-After", "")
-        if response.status_code == 429 and seconds.isdecimal():
-            problem.retry_after = float(seconds)
-        raise problem
+        raise await self._problem(response)
 
     @asynccontextmanager
     async def stream(
-        self, target: str, method: str = "GET", body: bytes = b"", idle: float | None = None, upgrade: bytes = b""
+        self,
+        target: str,
+        method: str = "GET",
+        body: bytes = b"",
+        idle: float | None = None,
+        upgrade: bytes = b"",
+        headers: Headers = (),
     ) -> AsyncIterator[httpx.Response]:
         """Opens a stream of server-sent events or of another protocol, on a connection of its own."""
         idle = idle or max(self.timeout, _WATCH_IDLE_SECONDS)
-        headers = [(b"Connection", b"upgrade"), (b"Upgrade", upgrade)] if upgrade else []
+        headers = [(b"Connection", b"upgrade"), (b"Upgrade", upgrade)] if upgrade else headers
         request = self._request(method, target, body, headers, min(self.timeout, idle), idle)
         try:
             async with httpx.AsyncHTTPTransport(**self.endpoint.transport_options) as transport:
                 response = await transport.handle_async_request(request)
                 if response.status_code != (101 if upgrade else 200):
-                    raise read_problem(response.status_code, await response.aread())
+                    raise await self._problem(response)
                 yield response
         except httpx.TransportError as error:
             raise self._failure(error) from error
+
+    async def _problem(self, response: httpx.Response) -> MurmurError:
+        problem = read_problem(response.status_code, await response.aread())
+        seconds = response.headers.get("Retry-After", "")
+        if response.status_code == 429 and seconds.isdecimal():
+            problem.retry_after = float(seconds)
+        if problem.kind == "leaving":  # only a new connection reaches a job's next gateway
+            await self._close_idle()
+        return problem
 
     async def close(self) -> None:
         for cleanup in list(self.cleanups):
             await cleanup()
         self._closed = True
+        await self._close_idle()
+
+    async def _close_idle(self) -> None:
+        self._check_process()
         idle, self._idle = self._idle, []
         for transport in idle:
             await transport.aclose()

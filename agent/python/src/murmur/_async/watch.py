@@ -33,6 +33,9 @@ def with_context(item: T, event: ServerEvent) -> T:
 class AsyncFeed(Generic[T]):
     """Turns the events of a stream into items. This base has one item for each event with a given name."""
 
+    stable_seconds = 5.0
+    """After a stream that has lasted this long, the backoff starts anew."""
+
     def __init__(self, target: str, event: str, read: Callable[[Document], T], *, sends_ready: bool = False) -> None:
         self.target = target
         self.sends_ready = sends_ready
@@ -181,7 +184,7 @@ class AsyncWatch(Generic[T]):
         opening = Deadline(self._connection.timeout)
         pauses = backoff()
         while not self._closed.is_set():
-            stable = Deadline(5)
+            stable, asked = Deadline(self._feed.stable_seconds), 0.0
             try:
                 await self._follow()
             except MurmurError as error:
@@ -190,10 +193,11 @@ class AsyncWatch(Generic[T]):
                         raise Unavailable(str(error), error.kind, error.status) from error.__cause__
                     raise
                 _log.debug("reconnecting the watch of %s: %s", self._feed.target, error)
+                asked = error.retry_after
             self._deliver(self._feed.disconnected())
             if stable.passed:
                 pauses = backoff()
-            await self._closed.wait_for(next(pauses))
+            await self._closed.wait_for(asked + next(pauses))
 
     async def _follow(self) -> None:
         self._deliver(await self._feed.prepare())

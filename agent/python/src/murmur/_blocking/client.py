@@ -137,7 +137,8 @@ class Client:
 
     def access(self) -> Access:
         document = self._connection.get("access")
-        return Access(document["role"], document["tokens"])
+        optional = {name: document.get(name) for name in ("team", "job", "ledger")}
+        return Access(document["role"], document["tokens"], **optional)
 
     def health(self) -> Health:
         return Health._read(self._connection.get("health"))

@@ -34,6 +34,9 @@ def with_context(item: T, event: ServerEvent) -> T:
 class Feed(Generic[T]):
     """Turns the events of a stream into items. This base has one item for each event with a given name."""
 
+    stable_seconds = 5.0
+    """After a stream that has lasted this long, the backoff starts anew."""
+
     def __init__(self, target: str, event: str, read: Callable[[Document], T], *, sends_ready: bool = False) -> None:
         self.target = target
         self.sends_ready = sends_ready
@@ -182,7 +185,7 @@ class Watch(Generic[T]):
         opening = Deadline(self._connection.timeout)
         pauses = backoff()
         while not self._closed.is_set():
-            stable = Deadline(5)
+            stable, asked = Deadline(self._feed.stable_seconds), 0.0
             try:
                 self._follow()
             except MurmurError as error:
@@ -191,10 +194,11 @@ class Watch(Generic[T]):
                         raise Unavailable(str(error), error.kind, error.status) from error.__cause__
                     raise
                 _log.debug("reconnecting the watch of %s: %s", self._feed.target, error)
+                asked = error.retry_after
             self._deliver(self._feed.disconnected())
             if stable.passed:
                 pauses = backoff()
-            self._closed.wait_for(next(pauses))
+            self._closed.wait_for(asked + next(pauses))
 
     def _follow(self) -> None:
         self._deliver(self._feed.prepare())
