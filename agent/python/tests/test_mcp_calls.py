@@ -66,6 +66,25 @@ async def test_models_exchange_long_texts_across_several_waits(aclient: murmur.A
         assert (await model.error("answer_call", call=taken["call"], response="")).startswith("call-ended: ")
 
 
+@pytest.mark.parametrize("traced", [True, False])
+async def test_a_call_between_models_carries_the_context_in_meta(
+    aclient: murmur.AsyncClient, name: str, traced: bool
+) -> None:
+    parent = f"00-{'12' * 16}-{'34' * 8}-01"
+    meta: Any = {"baggage": "id=s1"} | (
+        {"traceparent": parent, "tracestate": "ot=th:c"} if traced else {"tracestate": "x"}
+    )
+    async with serving(aclient, name) as model:
+        await model.session.call_tool("call_agent", {"service": name, "request": "?", "wait_seconds": 0}, meta=meta)
+        taken = await model.session.call_tool("wait_for_call", {"service": name})
+        again = await model.session.call_tool("read_request", {"call": taken.structured_content["call"]})
+        for result in taken, again:
+            got = result.meta or {}
+            assert got["baggage"] == "id=s1"
+            assert got.get("tracestate") == ("ot=th:c" if traced else None)
+            assert got.get("traceparent", "").startswith(parent[:35]) == traced
+
+
 async def test_a_model_fails_a_call(aclient: murmur.AsyncClient, name: str) -> None:
     async with serving(aclient, name) as model:
         made = await model.call("call_agent", service=name, request="?", wait_seconds=0)

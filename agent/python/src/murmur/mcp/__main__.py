@@ -8,7 +8,7 @@ import signal
 import sys
 from pathlib import Path
 
-from .. import AsyncClient, MurmurError, Unavailable
+from .. import Access, AsyncClient, MurmurError, Unavailable
 
 _MISUSE, _UNREACHABLE = 2, 3
 
@@ -59,7 +59,8 @@ async def _serve(options: argparse.Namespace) -> None:
 
     token = options.token_file.read_text(encoding="utf-8") if options.token_file else None
     async with AsyncClient(options.api, token=token, ca=options.ca) as client:
-        server = SwarmServer(client, await _why_read_only(client, options), options.claim_ttl)
+        access = await client.access()
+        server = SwarmServer(client, _why_read_only(access, options), options.claim_ttl, access)
 
         async def stop() -> None:
             server.calls.close()
@@ -75,8 +76,7 @@ async def _serve(options: argparse.Namespace) -> None:
             server.calls.close()
 
 
-async def _why_read_only(client: AsyncClient, options: argparse.Namespace) -> str | None:
-    access = await client.access()
+def _why_read_only(access: Access, options: argparse.Namespace) -> str | None:
     if options.read_only:
         return "it was started with --read-only"
     if access.role == "read":

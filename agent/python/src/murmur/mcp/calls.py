@@ -23,9 +23,13 @@ CALLS_MAX = 32
 OFFERS_MAX = 8
 ABSENCE_SECONDS = 30.0
 """How long an offer outlasts the last wait for it, and how long a call waits for a model."""
+TRACE_FIELDS = ("traceparent", "tracestate", "baggage")
 
 Made = Annotated[str, Field(description="The `call` that `call_agent` returned.")]
 Taken = Annotated[str, Field(description="The `call` that `wait_for_call` returned.")]
+Asked = Annotated[str, Field(description="What you ask for: any text of up to 1 MiB.")]
+Timeout = Annotated[float, Field(ge=0.1, le=3600, description="Cancel the call after this.")]
+Idempotent = Annotated[bool, Field(description="Whether it may run again if its worker is lost.")]
 _OfferKey = tuple[str, tuple[str, ...], int]
 
 
@@ -40,6 +44,8 @@ class Caller(TypedDict):
     id: str
     name: str
     id_is_proven: bool
+    team: NotRequired[str]
+    job: NotRequired[str]
 
 
 class Request(Excerpt):
@@ -96,12 +102,12 @@ class CallTools:
     async def call_agent(
         self,
         context: Context[None, Any],
-        request: Annotated[str, Field(description="What you ask for: any text of up to 1 MiB.")],
+        request: Asked,
         service: Annotated[str | None, Field(description="Call any worker of this service.")] = None,
         agent: Annotated[str | None, Field(min_length=1, description="Call the agent with this name or id.")] = None,
         where: Where = None,
-        timeout_seconds: Annotated[float, Field(ge=0.1, le=3600, description="Cancel the call after this.")] = 600,
-        idempotent: Annotated[bool, Field(description="Whether it may run again if its worker is lost.")] = False,
+        timeout_seconds: Timeout = 600,
+        idempotent: Idempotent = False,
         wait_seconds: Wait = 30,
     ) -> CallState:
         """Send a request to one worker, which may be another model, and get its response. It runs at most once.
@@ -120,6 +126,23 @@ class CallTools:
         task.add_done_callback(lambda _: task.cancelled() or task.exception())  # no model need ask for it
         self._outgoing[handle] = _Outgoing(task)
         return await self.get_response(context, handle, 0, wait_seconds)
+
+    async def call_service(
+        self,
+        context: Context[None, Any],
+        request: Asked,
+        service: Annotated[str, Field(min_length=1, description="Call any worker of this service.")],
+        where: Where = None,
+        timeout_seconds: Timeout = 600,
+        idempotent: Idempotent = False,
+        wait_seconds: Wait = 30,
+    ) -> CallState:
+        """Send a request to one worker, which may be another model, and get its response. It runs at most once.
+
+        `where` selects among the service's workers, as with `skills=code`.
+        If the `status` is `running`, do not call again: wait on with `get_response`, or use `cancel_call`.
+        """
+        return await self.call_agent(context, request, service, None, where, timeout_seconds, idempotent, wait_seconds)
 
     async def get_response(
         self, context: Context[None, Any], call: Made, offset: Offset = 0, wait_seconds: Wait = 30
@@ -192,6 +215,10 @@ class CallTools:
         """Read on in the long request of a call that you received."""
         taken = self._taken(call).call
         caller = Caller(id=taken.caller, name=taken.caller_name, id_is_proven=taken.proven)
+        if taken.team:
+            caller["team"] = taken.team
+        if taken.job:
+            caller["job"] = taken.job
         result = Request(received=True, call=call, caller=caller, seconds_left=int(taken.time_left), partial=False)
         result["request"] = value_text(taken.value, result, offset)
         return result
@@ -206,6 +233,11 @@ class CallTools:
         to_body(response, "response")
         self._taken(call).answer.set_result((response, failed))
         return {"ended": True}
+
+    def trace_context(self, handle: str) -> dict[str, str]:
+        """Returns the `_meta` entries of a received call, and none for any other handle."""
+        incoming = self._incoming.get(handle)
+        return {name: value for name in TRACE_FIELDS if incoming and (value := getattr(incoming.call, name))}
 
     def _cancel(self, handle: str, made: _Outgoing, request: str) -> None:
         if made.request == request and made.task.cancel():

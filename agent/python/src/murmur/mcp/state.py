@@ -80,7 +80,7 @@ class StateTools:
     ) -> Written:
         """Write a key of the state that all agents share, replacing its value.
 
-        Of concurrent writes the last wins, so do not use a key to decide who does something: use `claim_task`.
+        Of concurrent writes the last wins, so do not use a key to decide who does something.
         """
         return {"version": (await self.client.entries.put(key, value, ttl=ttl_seconds)).version}
 

@@ -133,7 +133,7 @@ class TaskTools:
         return listing(items, limit, "Pass the last task as `after`.")
 
     async def list_claims(self, prefix: Prefix = "", limit: Limit = 50) -> Claims:
-        """List the tasks that are being worked on in the whole swarm, and who holds each."""
+        """List the tasks that are being worked on, and who holds each."""
         claims = (
             Claim(task=lock.name.removeprefix(LOCK_PREFIX), agent=h.owner, comment=preview(h.value), token=h.token)
             for lock in await head(self._client.locks.list(LOCK_PREFIX + prefix), limit)
