@@ -123,6 +123,10 @@ final class AgentRequests implements Connection {
         return retries.run(Request.get(), limit, unused -> action.get());
     }
 
+    Retries retries() {
+        return retries;
+    }
+
     Map<String, String> trace() {
         return trace.get();
     }
@@ -193,7 +197,11 @@ final class AgentRequests implements Connection {
 
     HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path));
-        trace().forEach(request::header);
+        trace().forEach((name, value) -> {
+            if (!name.equals(TraceHeaders.BAGGAGE)) {
+                request.header(name, value);
+            }
+        });
         return token == null ? request : request.header("Authorization", "Bearer " + token);
     }
 

@@ -121,14 +121,20 @@ final class CallChannel implements AutoCloseable {
         String first = line();
         int status = first.matches("http/1\\.. \\d{3}.*") ? Integer.parseInt(first.substring(9, 12)) : 0;
         int length = 0;
+        int retrySeconds = 0;
         for (String header = line(); !header.isEmpty(); header = line()) {
-            length = header.matches("content-length: *\\d{1,5}")
-                    ? Integer.parseInt(header.replaceAll("\\D", ""))
-                    : length;
+            length = number(header, "content-length", length);
+            retrySeconds = number(header, "retry-after", retrySeconds);
         }
         if (status != 101) {
-            throw agent.error(status, in.readNBytes(length));
+            MurmurException refusal = agent.error(status, in.readNBytes(length));
+            refusal.retryAfterMillis = refusal.isThrottled() ? 1_000L * retrySeconds : 0;
+            throw refusal;
         }
+    }
+
+    private static int number(String header, String name, int otherwise) {
+        return header.matches(name + ": *\\d{1,5}") ? Integer.parseInt(header.replaceAll("\\D", "")) : otherwise;
     }
 
     private String line() throws IOException {

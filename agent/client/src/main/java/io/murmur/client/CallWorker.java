@@ -28,7 +28,7 @@ public final class CallWorker implements AutoCloseable {
     private static final int FRAGMENT_BYTES = 8_192;
 
     private static final System.Logger LOG = System.getLogger(CallWorker.class.getName());
-    private static final long RECONNECT_MILLIS = 250;
+    private static final long RECONNECT_MILLIS_MAX = 250;
     private static final int MESSAGE_LENGTH_MAX = 1_000;
 
     private final AgentRequests agent;
@@ -142,7 +142,8 @@ public final class CallWorker implements AutoCloseable {
     /** Returns false once the worker is closed. */
     private boolean reattach() {
         try {
-            while (!closing.await(RECONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
+            long pauseMillis = Retries.MOVE_MILLIS;
+            while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS)) {
                 try {
                     attached = CallChannel.open(agent, path);
                     if (closing.getCount() == 0) { // meanwhile
@@ -153,6 +154,7 @@ public final class CallWorker implements AutoCloseable {
                     if (!e.isTemporary()) {
                         throw e;
                     }
+                    pauseMillis = Math.max(e.retryAfterMillis, Math.min(2 * pauseMillis, RECONNECT_MILLIS_MAX));
                 }
             }
             return false;
@@ -191,11 +193,20 @@ public final class CallWorker implements AutoCloseable {
                     texts.get(1),
                     Boolean.parseBoolean(texts.get(2)),
                     left,
-                    texts.get(4));
+                    texts.get(4),
+                    optional(texts, 6),
+                    optional(texts, 7),
+                    optional(texts, 8),
+                    optional(texts, 9));
             return bytes(handler.apply(parts).handle(call), "a response");
         } finally {
             places.release();
         }
+    }
+
+    /** An older agent sends fewer texts. */
+    private static String optional(List<String> texts, int index) {
+        return index < texts.size() ? texts.get(index) : "";
     }
 
     private static byte[] bytes(Value value, String what) {

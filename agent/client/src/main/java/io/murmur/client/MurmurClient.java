@@ -33,7 +33,7 @@ public final class MurmurClient {
      * Creates a client from the same environment variables as the {@code murmur} command. {@code MURMUR_API} is the
      * address, by default {@code http://127.0.0.1:7947}. {@code MURMUR_TOKEN} is an optional token, and
      * {@code MURMUR_CA} an optional file of CA certificates. Requests continue the trace in {@code TRACEPARENT} and
-     * {@code TRACESTATE}, if there is one.
+     * {@code TRACESTATE}, if there is one, and calls carry {@code BAGGAGE}.
      *
      * @throws IllegalArgumentException if one of these variables is invalid
      */
@@ -46,7 +46,8 @@ public final class MurmurClient {
         String token = environment.getOrDefault("MURMUR_TOKEN", "");
         String authorities = environment.getOrDefault("MURMUR_CA", "");
         MurmurClient client = at(address.isBlank() ? DEFAULT_ADDRESS : address);
-        Map<String, String> inherited = TraceHeaders.of(environment.get("TRACEPARENT"), environment.get("TRACESTATE"));
+        Map<String, String> inherited = TraceHeaders.of(
+                environment.get("TRACEPARENT"), environment.get("TRACESTATE"), environment.get("BAGGAGE"));
         client = new MurmurClient(client.requests.withTrace(() -> inherited));
         client = token.isBlank() ? client : client.withToken(token);
         return authorities.isBlank() ? client : client.withAuthorities(Path.of(authorities));
@@ -101,17 +102,17 @@ public final class MurmurClient {
     }
 
     /**
-     * Returns a client whose requests carry the caller's W3C trace context.
+     * Returns a client whose requests carry the caller's W3C trace context, and whose calls also carry its baggage.
      *
-     * @param context runs on the calling thread before each request, and puts {@code traceparent} and perhaps
-     *     {@code tracestate} into the map. Without a valid {@code traceparent}, this client's context applies
+     * @param context runs on the calling thread before each request, and puts any of {@code traceparent},
+     *     {@code tracestate} and {@code baggage} into the map. Without a valid {@code traceparent}, this client's trace
+     *     applies, and without {@code baggage} its baggage
      */
     public MurmurClient withTraceContext(Consumer<Map<String, String>> context) {
         return new MurmurClient(requests.withTrace(() -> {
             Map<String, String> given = new HashMap<>();
             context.accept(given);
-            Map<String, String> valid = TraceHeaders.of(given.get(TraceHeaders.PARENT), given.get(TraceHeaders.STATE));
-            return valid.isEmpty() ? requests.trace() : valid;
+            return TraceHeaders.orElse(given, requests::trace);
         }));
     }
 

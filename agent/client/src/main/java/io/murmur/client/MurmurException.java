@@ -27,6 +27,7 @@ public class MurmurException extends RuntimeException {
             "no-quorum",
             "not-admitted",
             "partial",
+            "quota",
             "uncounted");
 
     private final String kind;

@@ -20,6 +20,7 @@ final class PendingCalls {
     private long lastId;
     private long lastIdAtHeartbeat = -1;
     private boolean closed;
+    private boolean retired;
 
     /** Completes with a call's last frame, or fails if the connection does. Cancelling it cancels the call. */
     final class Call extends CompletableFuture<Frame> {
@@ -33,6 +34,11 @@ final class PendingCalls {
 
         void credit(int cost) {
             channel.send(CallChannel.CREDIT, id, new byte[0], Integer.toString(cost));
+        }
+
+        /** Keeps new calls off its channel, which closes when the last one has ended. */
+        void retireChannel() {
+            retire();
         }
 
         @Override
@@ -51,11 +57,10 @@ final class PendingCalls {
     }
 
     /** @param parts takes those of a stream, and must not block; null for a joined response */
-    static Call send(
-            AgentRequests agent, String query, String traceparent, byte[] body, @Nullable Consumer<Frame> parts) {
+    static Call send(AgentRequests agent, String[] texts, byte[] body, @Nullable Consumer<Frame> parts) {
         while (true) {
             PendingCalls calls = OPEN.computeIfAbsent(agent.target(), target -> new PendingCalls(agent));
-            Call result = calls.trySend(query, traceparent, body, parts);
+            Call result = calls.trySend(texts, body, parts);
             if (result != null) {
                 return result;
             }
@@ -63,20 +68,32 @@ final class PendingCalls {
         }
     }
 
-    private synchronized @Nullable Call trySend(
-            String query, String traceparent, byte[] body, @Nullable Consumer<Frame> parts) {
-        if (closed) {
+    private synchronized @Nullable Call trySend(String[] texts, byte[] body, @Nullable Consumer<Frame> parts) {
+        if (closed || retired) {
             return null;
         }
         long id = ++lastId;
         Call result = new Call(id, parts);
         pending.put(id, result);
-        channel.send(parts == null ? CallChannel.CALL : CallChannel.STREAM, id, body, query, traceparent);
+        channel.send(parts == null ? CallChannel.CALL : CallChannel.STREAM, id, body, texts);
         return result;
     }
 
     private synchronized @Nullable Call find(long id, boolean ends) {
-        return ends ? pending.remove(id) : pending.get(id);
+        Call call = ends ? pending.remove(id) : pending.get(id);
+        closeIfDrained();
+        return call;
+    }
+
+    private synchronized void retire() {
+        retired = true;
+        closeIfDrained();
+    }
+
+    private void closeIfDrained() {
+        if (retired && pending.isEmpty()) {
+            channel.close();
+        }
     }
 
     private void read() {

@@ -15,7 +15,7 @@ final class ResponseParts extends Spliterators.AbstractSpliterator<Value> {
     private final BlockingQueue<Optional<Frame>> parts = new LinkedBlockingQueue<>();
     private final SwarmCalls calls;
     private final Deadline deadline;
-    private final PendingCalls.Call call;
+    private final OutgoingCall call;
     private int owedCredit;
 
     ResponseParts(SwarmCalls calls, String service, byte[] body) {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 record Retries(int max) {
     static final Retries DEFAULT = new Retries(Integer.MAX_VALUE);
 
+    /** The first pause after {@code leaving}, which is short because a job's next gateway is ready. */
+    static final long MOVE_MILLIS = 25;
+
     /** The problems that usually pass within seconds. */
     private static final Set<String> TRANSIENT = Set.of(
             "unreachable",
@@ -29,6 +32,7 @@ record Retries(int max) {
             "joining",
             "partial",
             "leaving",
+            "team-limit",
             "no-quorum",
             "not-running",
             "outcome-unknown");
@@ -65,10 +69,20 @@ record Retries(int max) {
                 if (!(isSafe && mayRetry && isTransient(e))) {
                     throw unknown == null ? e : new OutcomeUnknownException(unknown);
                 }
-                long askedMillis = Math.max(BACKOFF_MILLIS_MAX, Math.min(e.retryAfterMillis, timeout.toMillis()));
-                backOff(e.isThrottled() ? askedMillis : BACKOFF_MILLIS_MIN << Math.min(retries, 3), unknown);
+                backOff(pauseMillis(e, retries, timeout), unknown);
             }
         }
+    }
+
+    /** Returns how long to wait after a failure, with jitter. */
+    static long pauseMillis(MurmurException e, int retries, Duration timeout) {
+        long millis = e.kind().equals("leaving")
+                ? MOVE_MILLIS << Math.min(retries, 5)
+                : BACKOFF_MILLIS_MIN << Math.min(retries, 3);
+        if (e.isThrottled()) {
+            millis = Math.max(BACKOFF_MILLIS_MAX, Math.min(e.retryAfterMillis, timeout.toMillis()));
+        }
+        return millis + ThreadLocalRandom.current().nextLong(millis / 2);
     }
 
     private static boolean isTransient(MurmurException e) {
@@ -82,8 +96,7 @@ record Retries(int max) {
 
     private static void backOff(long millis, @Nullable MurmurException unknown) {
         try {
-            new CountDownLatch(1)
-                    .await(millis + ThreadLocalRandom.current().nextLong(millis / 2), TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             MurmurException interrupted = MurmurException.interrupted(e);
             throw unknown == null ? interrupted : new OutcomeUnknownException(unknown);

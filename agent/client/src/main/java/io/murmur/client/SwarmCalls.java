@@ -145,7 +145,7 @@ public final class SwarmCalls {
         return Deadline.after(timeout == null ? Duration.ofMinutes(1) : timeout);
     }
 
-    PendingCalls.Call send(String service, byte[] body, Deadline deadline, @Nullable Consumer<Frame> parts) {
+    OutgoingCall send(String service, byte[] body, Deadline deadline, @Nullable Consumer<Frame> parts) {
         if (body.length > CallChannel.BODY_BYTES_MAX) {
             throw new MurmurException(
                     "body-size", 413, "a call has at most 1 MiB, not " + body.length + " bytes", null);
@@ -154,11 +154,18 @@ public final class SwarmCalls {
         if (query.length() > QUERY_LENGTH_MAX) {
             throw new IllegalArgumentException("the service and the conditions are too long");
         }
-        String traceparent = agent.trace().getOrDefault(TraceHeaders.PARENT, "");
-        return agent.retrying(deadline.timeout(), () -> {
+        Map<String, String> trace = agent.trace();
+        byte[] copy = body.clone();
+        return new OutgoingCall(agent, deadline, () -> {
             long leftMillis =
                     Math.min(deadline.timeout().toMillis(), deadline.left().toMillis() + 1);
-            return PendingCalls.send(agent, query + "&timeout=" + leftMillis + "ms", traceparent, body.clone(), parts);
+            String[] texts = {
+                query + "&timeout=" + leftMillis + "ms",
+                trace.getOrDefault(TraceHeaders.PARENT, ""),
+                trace.getOrDefault(TraceHeaders.STATE, ""),
+                trace.getOrDefault(TraceHeaders.BAGGAGE, "")
+            };
+            return PendingCalls.send(agent, texts, copy, parts);
         });
     }
 

@@ -72,6 +72,15 @@ class RetriesIT {
     }
 
     @Test
+    void aWriteIsRetriedAtItsTeamsLimitButNotAtItsQuota() {
+        script(problem(429, "team-limit"), problem(507, "quota"));
+        MurmurException refusal =
+                assertThrows(MurmurException.class, () -> client.entries().put("k", "v"));
+        assertEquals("quota", refusal.kind());
+        assertFalse(refusal.mayHaveBeenApplied());
+    }
+
+    @Test
     void aWriteIsRetriedAfterARefusal() {
         script(problem(503, "no-quorum"), problem(429, "contended"), problem(503, "joining"), VERSION);
         assertEquals(7, client.ledger().put("k", "v"));
