@@ -59,7 +59,7 @@ public final class InviteCommand extends ApiCommand {
 
     @Option(
             names = "--ephemeral",
-            description = "For jobs and sandboxes, which never return: their passports last an hour, and are renewed"
+            description = "For trusted jobs, which never return: their passports last an hour, and are renewed"
                     + " only with the token. The defaults become --uses unlimited --ttl never.")
     private boolean ephemeral;
 

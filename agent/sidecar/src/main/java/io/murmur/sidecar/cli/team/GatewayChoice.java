@@ -120,7 +120,10 @@ final class GatewayChoice implements AutoCloseable {
                     wasServed = true;
                     continue;
                 }
-                pauseMillis = Math.min(2 * pauseMillis, served ? SERVED_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX);
+                if (!served && System.currentTimeMillis() >= token.untilMillis()) {
+stop = "its token has expired"; // and gateways soon forget it
+}
+pauseMillis = Math.min(2 * pauseMillis, served ? SERVED_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX);
                 dueNanos = System.nanoTime()
                         + TimeUnit.MILLISECONDS.toNanos(
                                 ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis));

@@ -84,6 +84,8 @@ public final class Workers implements Observer {
         /** The name of the token that attached it; empty if there is none. */
         volatile String tokenName = "";
 
+private boolean inTeam;
+
         private Attachment(String service, Tags tags, int concurrency, WorkerInstances.Held instance) {
             this.selector = selector(tags);
             this.service = service;
@@ -162,7 +164,9 @@ public final class Workers implements Observer {
             throws RegistrationException {
         WorkerInstances.Held instance =
                 Objects.requireNonNull(registrations).workers().hold(service, tags, team);
-        return new Attachment(service, new Tags(tags), concurrency, instance);
+        Attachment attachment = new Attachment(service, new Tags(tags), concurrency, instance);
+attachment.inTeam = !team.isEmpty();
+return attachment;
     }
 
     /** Identifies the workers with these tags. Ids would not do, because a new worker with other tags reuses one. */
@@ -339,7 +343,8 @@ public final class Workers implements Observer {
         for (Attachment each : attached.values()) {
             if (!each.draining
                     && !stopping
-                    && (call.service().isEmpty() || call.service().equals(each.service))
+                    // A call that names no service is meant for the agent's owner, and must not reach a team.
+&& (call.service().isEmpty() ? !each.inTeam : call.service().equals(each.service))
                     && (call.selector().isEmpty() || call.selector().equals(each.selector))) {
                 matching.add(each);
             }

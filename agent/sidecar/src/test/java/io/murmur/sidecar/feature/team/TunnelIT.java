@@ -15,8 +15,10 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
+import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.team.Tunnel;
+import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.call.FrameClient;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.run.Sidecar;
@@ -36,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -87,7 +90,21 @@ class TunnelIT {
     }
 
     @Test
-    void aGatewayOfAnotherSwarmIsRefused() throws Exception {
+void aJobEndsWithItsToken() throws Exception {
+Tunnel job = swarm.tunnel(swarm.invite("a", "--ttl", "2s"), "one", Map.of());
+Eventually.until(() -> job.stop().equals(Optional.of("its token has expired")));
+}
+
+@Test
+void aCallForTheGatewayItselfReachesNoTeam() throws Exception {
+try (Events worker = api(swarm.job(swarm.invite("a"), "one")).events("/v1/calls/job", null)) {
+worker.next("ready", WorkerDocument.class);
+assertKind("no-instance", swarm.operator().post("/v1/calls?agent=ada&timeout=5s", ""));
+}
+}
+
+@Test
+void aGatewayOfAnotherSwarmIsRefused() throws Exception {
         JoinToken own = JoinToken.parse(swarm.invite("a"));
         Tunnel job = swarm.tunnel(
                 JoinToken.of(own.key(), own.key().publicKey(), JoinToken.NO_END, own.seeds())
