@@ -109,8 +109,9 @@ def flood(port: int, kind: str) -> None:
 class Load:
     """What jobs have done during a fault, as they saw it. Each method runs on a thread until `done` is set."""
 
-    def __init__(self, seed: int) -> None:
+    def __init__(self, seed: int, apis: list[Api]) -> None:
         self.seed = seed
+        self.sessions = {api.port: api.json("POST", "sessions?ttl=15s")["session"] for api in apis}
         self.done = threading.Event()
         self.written: list[str] = []
         self.additions: Counter[str] = Counter()
@@ -148,7 +149,7 @@ class Load:
     def hold(self, api: Api) -> None:
         """Contends for one lock, and keeps it. A holder is sure of it for one TTL from the start of a renewal."""
         api = Api(api.port, timeout=3)
-        session = api.json("POST", "sessions?ttl=15s")["session"]
+        session = self.sessions[api.port]
         while not self.done.wait(0.5):
             start = time.monotonic()
             if (status := api.send("PUT", f"sessions/{session}")[0]) == 404:
@@ -233,7 +234,9 @@ class TeamsTest(WorkspaceTest):
             for _, api in jobs[::2]:
                 threading.Thread(target=serve, args=(api.port, ready := threading.Event(), done), daemon=True).start()
                 self.assertTrue(ready.wait(60))
-            responses = Counter(pool.map(lambda job: job[1].send("POST", "calls?service=work&wait=true", "x"), jobs * 3))
+            responses: Counter[tuple[int, str]] = Counter()
+            for _ in range(3):
+                responses.update(pool.map(lambda job: job[1].send("POST", "calls?service=work&wait=true", "x"), jobs))
             listed = self.local("ada", "jobs?limit=2000")
             print(f"\n{CROWD} jobs at", Counter(job["gateway"] for job in listed["jobs"]), "MiB:", self.resident())
             self.assertEqual({(200, "x"): 3 * CROWD}, responses)
@@ -269,7 +272,7 @@ class TeamsTest(WorkspaceTest):
         batches = int(os.environ.get("TEAM_STATE_BATCHES", "1"))
         for batch in range(batches):
             changes = [{"key": f"fill/{batch}/{each}", "value": "x" * 500} for each in range(128)]
-            Path("batch.json").write_text(json.dumps({"changes": changes}))
+            Path("batch.json").write_text("\n".join(map(json.dumps, changes)))
             self.admin("batch", "batch.json")
         with self.team("starts") as token:
             tokens = {"a team's job": token, "an ephemeral member": self.invite("--ephemeral")}
@@ -337,7 +340,7 @@ class TeamsTest(WorkspaceTest):
                 self.launch(name, "join")
 
     def trial(self, seed: int, apis: list[Api]) -> list[str]:
-        draw, load, kind = random.Random(seed), Load(seed), FAULTS[seed % len(FAULTS)]
+        draw, load, kind = random.Random(seed), Load(seed, apis), FAULTS[seed % len(FAULTS)]
         name = draw.choice(self.local("ada", "jobs")["jobs"])["gateway"]
         tasks: list[Callable[[Api], None]] = [load.write, load.add, load.call, load.hold]
         with ThreadPoolExecutor(len(apis) * len(tasks)) as pool, contextlib.ExitStack() as stack:

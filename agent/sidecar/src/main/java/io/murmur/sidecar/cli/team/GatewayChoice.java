@@ -121,9 +121,9 @@ final class GatewayChoice implements AutoCloseable {
                     continue;
                 }
                 if (!served && System.currentTimeMillis() >= token.untilMillis()) {
-stop = "its token has expired"; // and gateways soon forget it
-}
-pauseMillis = Math.min(2 * pauseMillis, served ? SERVED_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX);
+                    stop = "its token has expired"; // and gateways soon forget it
+                }
+                pauseMillis = Math.min(2 * pauseMillis, served ? SERVED_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX);
                 dueNanos = System.nanoTime()
                         + TimeUnit.MILLISECONDS.toNanos(
                                 ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis));
@@ -147,6 +147,11 @@ pauseMillis = Math.min(2 * pauseMillis, served ? SERVED_PAUSE_MILLIS_MAX : PAUSE
 
     /** Continues at another gateway: after the present one has finished its workers' calls, if it still can. */
     private void move(@Nullable GatewayLink from, GatewayLink to) throws InterruptedException {
+        // After a fault of all gateways, the first to notice its end would get all jobs.
+        long endNanos = System.nanoTime() + Verdict.INTERVAL.toNanos() * 3 / 2;
+        while (from != null && from.verdict().kind() == Verdict.Kind.DOUBT && System.nanoTime() - endNanos < 0) {
+            awaitNews(POLL_MILLIS);
+        }
         if (from != null && from.admits() && !from.isSilent()) {
             if (from.verdict().kind() == Verdict.Kind.STAY) {
                 to.close(); // it has recovered meanwhile
@@ -162,8 +167,10 @@ pauseMillis = Math.min(2 * pauseMillis, served ? SERVED_PAUSE_MILLIS_MAX : PAUSE
         current = to;
         if (from != null) {
             learn(from);
-            log.accept("continues at the gateway " + to.address);
-            if (from.verdict().kind() != Verdict.Kind.GO) {
+            boolean left = from.verdict().kind() == Verdict.Kind.GO;
+            log.accept("continues at the gateway " + to.address
+                    + (left ? "; at " + from.address + ": " + from.verdict().reason() : ""));
+            if (!left) {
                 from.close();
             }
         }

@@ -84,7 +84,7 @@ public final class Workers implements Observer {
         /** The name of the token that attached it; empty if there is none. */
         volatile String tokenName = "";
 
-private boolean inTeam;
+        private boolean inTeam;
 
         private Attachment(String service, Tags tags, int concurrency, WorkerInstances.Held instance) {
             this.selector = selector(tags);
@@ -165,8 +165,8 @@ private boolean inTeam;
         WorkerInstances.Held instance =
                 Objects.requireNonNull(registrations).workers().hold(service, tags, team);
         Attachment attachment = new Attachment(service, new Tags(tags), concurrency, instance);
-attachment.inTeam = !team.isEmpty();
-return attachment;
+        attachment.inTeam = !team.isEmpty();
+        return attachment;
     }
 
     /** Identifies the workers with these tags. Ids would not do, because a new worker with other tags reuses one. */
@@ -344,7 +344,7 @@ return attachment;
             if (!each.draining
                     && !stopping
                     // A call that names no service is meant for the agent's owner, and must not reach a team.
-&& (call.service().isEmpty() ? !each.inTeam : call.service().equals(each.service))
+                    && (call.service().isEmpty() ? !each.inTeam : call.service().equals(each.service))
                     && (call.selector().isEmpty() || call.selector().equals(each.selector))) {
                 matching.add(each);
             }

@@ -107,12 +107,14 @@ public final class ConnectedJob implements RemoteJob {
         if (++unanswered > UNANSWERED_MAX || (stage == Stage.GONE && connections.isEmpty())) {
             var _ = control.close();
         } else {
-            Verdict.Kind kind = stage == Stage.GONE
-                    ? Verdict.Kind.GO
-                    : stance.reason().isEmpty() ? Verdict.Kind.STAY : Verdict.Kind.MOVE;
-            var _ = control.writeAndFlush(
-                    Unpooled.wrappedBuffer(new Verdict(kind, stance.reason(), ticket, stance.gateways()).encode()));
+            write(stance);
         }
+    }
+
+    private void write(Stance stance) {
+        Verdict verdict = new Verdict(
+                stage == Stage.GONE ? Verdict.Kind.GO : stance.kind(), stance.reason(), ticket, stance.gateways());
+        var _ = control.writeAndFlush(Unpooled.wrappedBuffer(verdict.encode()));
     }
 
     /** Handles the tunnel's response to a verdict. */
@@ -127,8 +129,7 @@ public final class ConnectedJob implements RemoteJob {
     private void goOnceIdle(Stance stance, long endNanos) {
         if (control.isActive() && (workers.drain(caller) || System.nanoTime() - endNanos > 0)) {
             stage = Stage.GONE;
-            var _ = control.writeAndFlush(Unpooled.wrappedBuffer(
-                    new Verdict(Verdict.Kind.GO, stance.reason(), ticket, stance.gateways()).encode()));
+            write(stance);
             connections.forEach(GatewayServer::retire);
         } else if (control.isActive()) {
             var _ = control.eventLoop()

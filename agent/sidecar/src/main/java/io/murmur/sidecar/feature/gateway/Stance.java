@@ -11,4 +11,9 @@ import java.util.List;
  * @param reason why they should move; empty if they should stay
  * @param grace how long one that moves may finish its workers' calls
  */
-record Stance(boolean admits, String reason, Duration grace, List<HostPort> gateways) {}
+record Stance(boolean admits, String reason, Duration grace, List<HostPort> gateways) {
+    /** Returns the verdict for a job that is here. */
+    Verdict.Kind kind() {
+        return reason.isEmpty() ? Verdict.Kind.STAY : admits ? Verdict.Kind.DOUBT : Verdict.Kind.MOVE;
+    }
+}

@@ -30,6 +30,8 @@ public record Verdict(Kind kind, String reason, Bytes ticket, List<HostPort> gat
     public enum Kind {
         /** The job is admitted. */
         STAY,
+        /** It is admitted, but the gateway may be cut off. Another that is not would be better. */
+        DOUBT,
         /** It is admitted, but should look for another gateway. */
         MOVE,
         /** Its workers are idle, so it may now use that other gateway. Running requests finish here. */
@@ -41,7 +43,7 @@ public record Verdict(Kind kind, String reason, Bytes ticket, List<HostPort> gat
     }
 
     public boolean admits() {
-        return kind == Kind.STAY || kind == Kind.MOVE;
+        return kind == Kind.STAY || kind == Kind.DOUBT || kind == Kind.MOVE;
     }
 
     @SuppressWarnings("EnumOrdinal") // the wire code

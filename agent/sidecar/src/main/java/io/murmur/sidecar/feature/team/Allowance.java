@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Allowance {
     private static final int EXCESS_DIVISOR = 10;
 
-    /** Measuring takes at most a fifth of the time, however often a team at its limit asks. */
-    private static final int PAUSE_FACTOR = 4;
+    /** Measuring takes at most a tenth of the time, however often a team at its limit asks. */
+    private static final int PAUSE_FACTOR = 9;
 
     private final SharedRun<Use> measurement;
     private final SharedRun.Task<Use> measure;
@@ -96,7 +96,7 @@ final class Allowance {
             use = next;
             granted -= settled;
             measuredNanos = System.nanoTime();
-            pauseNanos = Math.clamp(PAUSE_FACTOR * (measuredNanos - startNanos), 5_000_000, 500_000_000);
+            pauseNanos = Math.clamp(PAUSE_FACTOR * (measuredNanos - startNanos), 5_000_000, 1_000_000_000);
         }
         return next;
     }

@@ -90,21 +90,21 @@ class TunnelIT {
     }
 
     @Test
-void aJobEndsWithItsToken() throws Exception {
-Tunnel job = swarm.tunnel(swarm.invite("a", "--ttl", "2s"), "one", Map.of());
-Eventually.until(() -> job.stop().equals(Optional.of("its token has expired")));
-}
+    void aJobEndsWithItsToken() throws Exception {
+        Tunnel job = swarm.tunnel(swarm.invite("a", "--ttl", "2s"), "one", Map.of());
+        Eventually.until(() -> job.stop().equals(Optional.of("its token has expired")));
+    }
 
-@Test
-void aCallForTheGatewayItselfReachesNoTeam() throws Exception {
-try (Events worker = api(swarm.job(swarm.invite("a"), "one")).events("/v1/calls/job", null)) {
-worker.next("ready", WorkerDocument.class);
-assertKind("no-instance", swarm.operator().post("/v1/calls?agent=ada&timeout=5s", ""));
-}
-}
+    @Test
+    void aCallForTheGatewayItselfReachesNoTeam() throws Exception {
+        try (Events worker = api(swarm.job(swarm.invite("a"), "one")).events("/v1/calls/job", null)) {
+            worker.next("ready", WorkerDocument.class);
+            assertKind("no-instance", swarm.operator().post("/v1/calls?agent=ada&timeout=5s", ""));
+        }
+    }
 
-@Test
-void aGatewayOfAnotherSwarmIsRefused() throws Exception {
+    @Test
+    void aGatewayOfAnotherSwarmIsRefused() throws Exception {
         JoinToken own = JoinToken.parse(swarm.invite("a"));
         Tunnel job = swarm.tunnel(
                 JoinToken.of(own.key(), own.key().publicKey(), JoinToken.NO_END, own.seeds())
