@@ -27,6 +27,7 @@ export const REMEDIES = {
   tokens: ['Fix the tokens file. The agent reloads it automatically.', ['health']],
   certificate: ['Renew the certificate or fix its files. The agent reloads them automatically.', ['health']],
   ledger: ['Check which shard lacks a leader, a member or space.', ['ledger', 'status']],
+  gateway: ['Free the TCP port that the reason names, or set gateway.enabled to false.', ['health']],
   buffers: ['Resume or stop the clients that the log names, or give the agent more memory.', ['health']],
   audit: ['Free disk space, or fix the permissions of the audit file.', ['health']],
   topology: ['Restart the agents that are still flat with swarm.topology: hierarchical, one at a time.', ['doctor']],
