@@ -13,6 +13,11 @@ export function useMayWrite() {
   return development || (tokens && role !== 'read');
 }
 
+export function useMayAdminister() {
+  const {role, tokens, development} = useAccess();
+  return development || (tokens && role === 'admin');
+}
+
 export function useDevelopment() {
   return useAccess().development;
 }
@@ -21,10 +26,10 @@ function useAccess() {
   return useJson('access', () => false).data ?? {};
 }
 
-/** A button that deletes what is at a path. */
-export function Action({label, path, done}) {
+/** A button that deletes what is at a path, once the user has confirmed the question, if any. */
+export function Action({label, path, done, question}) {
   const [error, setError] = useState('');
-  const send = () => fetchJson(path, {method: 'DELETE'}).then(done, ({message}) => setError(message));
+  const send = () => (!question || confirm(question)) && fetchJson(path, {method: 'DELETE'}).then(done, ({message}) => setError(message));
   return html`<button type="button" class="bad" onClick=${send}>${label}</button>${error && html` <span role="alert" class="bad">${error}</span>`}`;
 }
 

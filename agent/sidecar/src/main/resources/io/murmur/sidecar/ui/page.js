@@ -6,6 +6,7 @@ import {Aggregate, Aggregates} from './aggregates.js';
 import {Decision, Decisions} from './decisions.js';
 import {Events} from './events.js';
 import {plural} from './format.js';
+import {Jobs} from './jobs.js';
 import {Entry, Keys, NewEntry} from './keys.js';
 import {Ledger, LedgerKey, LedgerKeys, NewLedgerKey} from './ledger.js';
 import {Member} from './member.js';
@@ -23,7 +24,7 @@ import {html, useLayoutEffect, useRef, useState, useTopic} from './view.js';
 /** A page that has been hidden for this long stops its watches. */
 const HIDDEN_MILLIS = 5_000;
 
-const SECTIONS = {'': 'Overview', tree: 'Tree', agents: 'Agents', services: 'Services', keys: 'Keys', counters: 'Values',
+const SECTIONS = {'': 'Overview', tree: 'Tree', agents: 'Agents', services: 'Services', jobs: 'Jobs', keys: 'Keys', counters: 'Values',
   ledger: 'Ledger', decisions: 'Decisions', events: 'Events', traces: 'Traces'};
 
 /** By the first part of an address: the view, the view if the address has a subject, and the section if it differs. */
@@ -32,6 +33,7 @@ const VIEWS = new Map(Object.entries({
   tree: {view: Tree},
   agents: {view: Members, ofSubject: Member},
   services: {view: Services, ofSubject: Service},
+  jobs: {view: Jobs},
   keys: {view: Keys},
   key: {view: Keys, ofSubject: Entry, section: 'keys'},
   'new-key': {view: NewEntry, section: 'keys'},
