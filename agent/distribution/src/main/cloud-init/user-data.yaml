@@ -1,6 +1,6 @@
 #cloud-config
 # Installs Murmur's Debian package at a virtual machine's first boot, and joins a swarm. Open UDP port 7946 at least on the issuers,
-# and replace the words in capitals:
+# and TCP port 7946 on the gateways of teams and of the ledger. Replace the words in capitals:
 #   TOKEN_BASE64     a token of `murmur invite` or `murmur init --secret`, from: base64 -w0 join.token
 #                    An issuer's token makes this machine that issuer.
 #   PACKAGE_URL      where you keep murmur_VERSION_amd64.deb

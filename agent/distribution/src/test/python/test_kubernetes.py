@@ -285,6 +285,31 @@ class ChartTest(WorkspaceTest):
         temporary = {name for name, (_, config) in components if config.get("store", {}).get("temporary")}
         self.assertEqual({"agent", "sidecar"}, temporary)
 
+    def test_only_on_request_a_service_leads_to_the_gateways_which_advertise_it(self) -> None:
+        self.assertNotIn("gateway", self.helm("template", CHART, "--set", "issuer.enabled=true,ledger.enabled=true"))
+        self.assertIn("issuer.enabled", self.helm("template", CHART, "--set", "gateway.expose=true", code=1))
+        for more, component, address in (
+            ("ledger.enabled=false", "issuer", "murmur-gateway.default:7946"),
+            (
+                "ledger.enabled=true,gateway.type=LoadBalancer,gateway.port=443,gateway.advertise=a.b",
+                "ledger",
+                "a.b:443",
+            ),
+            ("gateway.type=NodePort,gateway.nodePort=30946,gateway.advertise=a.b:30946", "issuer", "a.b:30946"),
+        ):
+            values = f"issuer.enabled=true,gateway.expose=true,{more}"
+            service = self.rendered("Service", values)["murmur-gateway"]["spec"]
+            self.assertEqual(component, service["selector"]["app.kubernetes.io/component"])
+            self.assertEqual("ClientIP", service["sessionAffinity"])
+            pod = self.rendered("StatefulSet", values)[f"murmur-{component}"]["spec"]["template"]["spec"]
+            port = {"name": "gateway", "containerPort": service["ports"][0]["targetPort"], "protocol": "TCP"}
+            self.assertIn(port, pod["containers"][0]["ports"])
+            configs = {
+                name: item["data"].get("murmur.yaml", "") for name, item in self.rendered("ConfigMap", values).items()
+            }
+            advertised = {name: yaml.safe_load(text)["gateway"] for name, text in configs.items() if "gateway" in text}
+            self.assertEqual({f"murmur-{component}": {"advertise": address}}, advertised)
+
     def test_no_token_crosses_the_network_in_the_clear(self) -> None:
         for values in "metrics=false", "ledger.enabled=true,issuer.enabled=true":
             for name, item in self.rendered("ConfigMap", values).items():
@@ -455,7 +480,7 @@ class ChartTest(WorkspaceTest):
         self.assertEqual(["ledger"], limited)
 
     def test_the_chart_passes_lint_and_rejects_invalid_values(self) -> None:
-        self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true,issuer.enabled=true")
+        self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true,issuer.enabled=true,gateway.expose=true")
         self.assertIn("enable", self.helm("template", CHART, "--set", "ledger.enable=true", code=1))
         self.helm("lint", "--strict", CHART, "--values", write(Path("sweep.yaml"), SWEEP))
         self.assertIn("native", self.helm("template", CHART, "--set", "image.native={sweep}", code=1))

@@ -114,6 +114,17 @@ ledger:
   tolerations: []
   affinity: {}   # empty to prefer different nodes and zones
 
+# A Service through which teams' jobs reach the gateways: the agents of `ledger`, or else the issuers. It needs `issuer.enabled`.
+gateway:
+  expose: false
+  type: ClusterIP   # or LoadBalancer, or NodePort
+  port: 7946        # TCP
+  nodePort: 0       # 0 for any
+  advertise: ""     # the HOST or HOST:PORT that jobs use; empty for the Service's name, and its port
+  sessionAffinity: ClientIP   # or None
+  sourceRanges: []  # the networks that a load balancer admits; empty for all
+  annotations: {}
+
 # A sweep of the simulator, as an Indexed Job with a pod for each part. It needs no agents and no secret.
 sweep:
   enabled: false

@@ -21,6 +21,11 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- if (.Values.issuer).enabled }}true{{ end }}
 {{- end }}
 
+{{/* The component whose agents are the gateways, if the release exposes them. */}}
+{{- define "murmur.gateways" -}}
+{{- if (.Values.gateway).expose }}{{ ternary "ledger" "issuer" .Values.ledger.enabled }}{{ end }}
+{{- end }}
+
 {{/* Not empty if a component runs the native image. Takes `root` and `component`. The simulator needs a JVM. */}}
 {{- define "murmur.isNative" -}}
 {{- $image := .root.Values.image }}
@@ -119,6 +124,11 @@ api:
 {{- if eq .component "agent" }}
 store:
   temporary: true   # an emptyDir
+{{- end }}
+{{- if eq .component (include "murmur.gateways" .root) }}
+{{- $host := $values.gateway.advertise | default (printf "%s-gateway.%s" $name .root.Release.Namespace) }}
+gateway:
+  advertise: {{ regexMatch ":[0-9]+$" $host | ternary $host (printf "%s:%d" $host (int ($values.gateway.port | default 7946))) | quote }}
 {{- end }}
 {{- if $values.metrics }}
 telemetry:

@@ -126,6 +126,9 @@ spec:
         {{- include "murmur.variables" (dict "root" .root "component" .component "name" $field "javaOptions" $javaOptions) | nindent 8 }}
       ports:
         - {name: gossip, containerPort: 7946, protocol: UDP}
+        {{- if eq .component (include "murmur.gateways" .root) }}
+        - {name: gateway, containerPort: 7946, protocol: TCP}
+        {{- end }}
         {{- if not $private }}
         - name: api
           containerPort: 7947
