@@ -10835,7 +10835,7 @@ components:
           description: why it failed; absent if it did not
         note:
           type: string
-          description: "its status from 400 on, its peer, another group or a skewed clock; absent if there is nothing to note"
+          description: "its status from 400 on, a team's job, its peer, another group or a skewed clock; absent if there is nothing to note"
         slowest:
           type: boolean
           description: whether it is on the slowest path

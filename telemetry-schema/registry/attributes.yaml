@@ -159,6 +159,18 @@ attributes:
         - {id: not_started, value: not_started, brief: "No worker took it, because none was found, reachable or idle.", stability: development}
         - {id: cancelled, value: cancelled, brief: "The caller cancelled it, or its deadline passed.", stability: development}
         - {id: unknown, value: unknown, brief: The worker or an agent was lost during the call., stability: development}
+  - key: murmur.team.name
+    type: string
+    stability: development
+    brief: The name of a team.
+    examples: ["research"]
+  - key: murmur.team.store
+    stability: development
+    brief: Where a team's data is stored.
+    type:
+      members:
+        - {id: gossip, value: gossip, brief: "In entries, including recently deleted ones.", stability: development}
+        - {id: ledger, value: ledger, brief: In the ledger., stability: development}
   - key: murmur.lock.operation
     stability: development
     brief: An operation on a lock or semaphore of the ledger.

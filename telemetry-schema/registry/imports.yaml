@@ -3,6 +3,7 @@ imports:
   # OpenTelemetry's attributes that our signals and resources, or the imports below, use.
   attribute_groups:
     - registry.client
+    - registry.enduser
     - registry.error
     - registry.http
     - registry.jvm

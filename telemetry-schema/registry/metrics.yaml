@@ -844,6 +844,63 @@ metrics:
         requirement_level: required
       - ref: murmur.call.outcome
         requirement_level: required
+  - name: murmur.team.jobs
+    stability: development
+    requirement_level: recommended
+    brief: "The number of a team's jobs that are connected to this gateway."
+    instrument: gauge
+    unit: "{job}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.team.name]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.team.name
+        requirement_level: required
+  - name: murmur.team.usage
+    stability: development
+    requirement_level: recommended
+    brief: "What a team has stored in the whole swarm. Each gateway reports it, unless it cannot measure it."
+    instrument: gauge
+    unit: "By"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.team.name, murmur.team.store]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.team.name
+        requirement_level: required
+      - ref: murmur.team.store
+        requirement_level: required
+  - name: murmur.team.quota
+    stability: development
+    requirement_level: recommended
+    brief: "What a team may store in gossip, and again in the ledger. Each gateway reports it."
+    instrument: gauge
+    unit: "By"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.team.name]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.team.name
+        requirement_level: required
+  - name: murmur.team.requests
+    stability: development
+    requirement_level: recommended
+    brief: "Number of a team's requests at this gateway."
+    instrument: counter
+    unit: "{request}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.team.name]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.team.name
+        requirement_level: required
+  - name: murmur.team.refusals
+    stability: development
+    requirement_level: recommended
+    brief: "Number of a team's requests that this gateway refused because of the team's limits."
+    instrument: counter
+    unit: "{request}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.team.name]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.team.name
+        requirement_level: required
   - name: murmur.lock.duration
     stability: development
     requirement_level: recommended

@@ -499,6 +499,9 @@ spans:
       - ref: murmur.service.label
         requirement_level:
           conditionally_required: If the call names a service.
+      - ref: enduser.id
+        requirement_level:
+          conditionally_required: If the caller is in a team. The value is `TEAM/JOB`.
       - ref: error.type
         requirement_level:
           conditionally_required: If the outcome is not `ok`.
@@ -515,6 +518,9 @@ spans:
       - ref: murmur.service.label
         requirement_level:
           conditionally_required: If the call names a service.
+      - ref: enduser.id
+        requirement_level:
+          conditionally_required: If the caller is in a team. The value is `TEAM/JOB`.
       - ref: error.type
         requirement_level:
           conditionally_required: If the outcome is not `ok`.

@@ -344,6 +344,12 @@ params:
                 - {expr: 'topk(20, group by (murmur.agent.name) (murmur.service.instances{AGENTS, murmur.service.health="unhealthy"} > 0 OF_GROUP FOR_ITSELF))', legend: "{{murmur_agent_name}}"}
                 - {expr: '4 * SILENCE', legend: all agents}
             - {title: DNS responses, kind: timeseries, width: 8, unit: ops, nothing: No DNS server, queries: [{expr: 'sum by (murmur.dns.outcome) (rate(murmur.dns.answers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_dns_outcome}}"}]}
+        - title: Teams
+          panels:
+            - {title: Jobs, kind: timeseries, width: 6, nothing: No teams, description: "The jobs that are connected to gateways. `murmur jobs` names them.", queries: [{expr: 'sum by (murmur.team.name) (murmur.team.jobs{AGENTS})', legend: "{{murmur_team_name}}"}]}
+            - {title: Quota used, kind: timeseries, width: 6, unit: percentunit, nothing: No teams, description: "The quota applies to gossip, and again to the ledger.", queries: [{expr: 'max by (murmur.team.name, murmur.team.store) (murmur.team.usage{AGENTS} / ignoring (murmur.team.store) group_left () murmur.team.quota{AGENTS})', legend: "{{murmur_team_name}} {{murmur_team_store}}"}]}
+            - {title: Requests of teams, kind: timeseries, width: 6, unit: ops, nothing: No teams, queries: [{expr: 'sum by (murmur.team.name) (rate(murmur.team.requests{AGENTS}NOW))', legend: "{{murmur_team_name}}"}]}
+            - {title: Refused requests of teams, kind: timeseries, width: 6, unit: ops, nothing: No teams, description: "Requests that met the quota or another limit of their team.", queries: [{expr: 'sum by (murmur.team.name) (rate(murmur.team.refusals{AGENTS}NOW))', legend: "{{murmur_team_name}}"}]}
         - title: Handlers and patterns
           panels:
             - {title: Handler runs, kind: timeseries, width: 8, nothing: No handlers, queries: [{expr: 'sum by (murmur.handler.outcome) (increase(murmur.handler.runs{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_handler_outcome}}"}]}

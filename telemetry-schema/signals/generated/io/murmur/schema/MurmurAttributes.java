@@ -11,6 +11,9 @@ public final class MurmurAttributes {
     /** OpenTelemetry's {@code client.port}. */
     public static final AttributeKey<Long> CLIENT_PORT = AttributeKey.longKey("client.port");
 
+    /** OpenTelemetry's {@code enduser.id}. */
+    public static final AttributeKey<String> ENDUSER_ID = AttributeKey.stringKey("enduser.id");
+
     /** OpenTelemetry's {@code error.type}. */
     public static final AttributeKey<String> ERROR_TYPE = AttributeKey.stringKey("error.type");
 
@@ -337,6 +340,12 @@ public final class MurmurAttributes {
 
     /** The name of the swarm that the agent belongs to. */
     public static final AttributeKey<String> SWARM_NAME = AttributeKey.stringKey("murmur.swarm.name");
+
+    /** The name of a team. */
+    public static final AttributeKey<String> TEAM_NAME = AttributeKey.stringKey("murmur.team.name");
+
+    /** Where a team's data is stored. */
+    public static final AttributeKey<String> TEAM_STORE = AttributeKey.stringKey("murmur.team.store");
 
     /** How the agent handled a trace context that arrived with an entry or a request. */
     public static final AttributeKey<String> TRACE_CONTEXT_OUTCOME = AttributeKey.stringKey("murmur.trace.context.outcome");
@@ -1734,6 +1743,25 @@ public final class MurmurAttributes {
         }
     }
 
+    /** Where a team's data is stored. */
+    public enum TeamStore {
+        /** In entries, including recently deleted ones. */
+        GOSSIP("gossip"),
+        /** In the ledger. */
+        LEDGER("ledger");
+
+        private final String value;
+
+        TeamStore(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
     /** How the agent handled a trace context that arrived with an entry or a request. */
     public enum TraceContextOutcome {
         /** The trace was continued. */
@@ -1994,6 +2022,7 @@ public final class MurmurAttributes {
     static final class Declared {
         static final Attribute CLIENT_ADDRESS = new Attribute(MurmurAttributes.CLIENT_ADDRESS, List.of(), Stability.STABLE);
         static final Attribute CLIENT_PORT = new Attribute(MurmurAttributes.CLIENT_PORT, List.of(), Stability.STABLE);
+        static final Attribute ENDUSER_ID = new Attribute(MurmurAttributes.ENDUSER_ID, List.of(), Stability.DEVELOPMENT);
         static final Attribute ERROR_TYPE = new Attribute(MurmurAttributes.ERROR_TYPE, List.of("_OTHER"), Stability.STABLE);
         static final Attribute HTTP_REQUEST_BODY_SIZE = new Attribute(MurmurAttributes.HTTP_REQUEST_BODY_SIZE, List.of(), Stability.DEVELOPMENT);
         static final Attribute HTTP_REQUEST_METHOD = new Attribute(MurmurAttributes.HTTP_REQUEST_METHOD, List.of("CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT", "QUERY", "TRACE", "_OTHER"), Stability.STABLE);
@@ -2103,6 +2132,8 @@ public final class MurmurAttributes {
         static final Attribute SUBSCRIPTION_CHANGE = new Attribute(MurmurAttributes.SUBSCRIPTION_CHANGE, List.of("updated", "expired", "evicted", "refused"), Stability.DEVELOPMENT);
         static final Attribute SWARM_GENERATION = new Attribute(MurmurAttributes.SWARM_GENERATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute SWARM_NAME = new Attribute(MurmurAttributes.SWARM_NAME, List.of(), Stability.DEVELOPMENT);
+        static final Attribute TEAM_NAME = new Attribute(MurmurAttributes.TEAM_NAME, List.of(), Stability.DEVELOPMENT);
+        static final Attribute TEAM_STORE = new Attribute(MurmurAttributes.TEAM_STORE, List.of("gossip", "ledger"), Stability.DEVELOPMENT);
         static final Attribute TRACE_CONTEXT_OUTCOME = new Attribute(MurmurAttributes.TRACE_CONTEXT_OUTCOME, List.of("followed", "not_picked", "limited"), Stability.DEVELOPMENT);
         static final Attribute TWIN_STATE = new Attribute(MurmurAttributes.TWIN_STATE, List.of("noticed", "gone"), Stability.DEVELOPMENT);
         static final Attribute NETWORK_IO_DIRECTION = new Attribute(MurmurAttributes.NETWORK_IO_DIRECTION, List.of("receive", "transmit"), Stability.DEVELOPMENT);

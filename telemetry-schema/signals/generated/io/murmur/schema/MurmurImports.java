@@ -8,6 +8,8 @@ final class MurmurImports {
     static final List<Attribute> ALL = List.of(
             new Attribute(AttributeKey.stringKey("client.address"), List.of(), Stability.STABLE),
             new Attribute(AttributeKey.longKey("client.port"), List.of(), Stability.STABLE),
+            new Attribute(AttributeKey.stringKey("enduser.id"), List.of(), Stability.DEVELOPMENT),
+            new Attribute(AttributeKey.stringKey("enduser.pseudo.id"), List.of(), Stability.DEVELOPMENT),
             new Attribute(AttributeKey.stringKey("error.type"), List.of("_OTHER"), Stability.STABLE),
             new Attribute(AttributeKey.stringKey("http.connection.state"), List.of("active", "idle"), Stability.DEVELOPMENT),
             new Attribute(AttributeKey.longKey("http.request.body.size"), List.of(), Stability.DEVELOPMENT),

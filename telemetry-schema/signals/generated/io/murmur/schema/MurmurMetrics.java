@@ -1323,6 +1323,61 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.PATTERN_KIND, Requirement.REQUIRED)));
 
+    /** The number of a team's jobs that are connected to this gateway. */
+    public static final Signal.Metric TEAM_JOBS = new Signal.Metric(
+            "murmur.team.jobs",
+            Instrument.GAUGE,
+            false,
+            "{job}",
+            "The number of a team's jobs that are connected to this gateway.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.TEAM_NAME, Requirement.REQUIRED)));
+
+    /** What a team may store in gossip, and again in the ledger. Each gateway reports it. */
+    public static final Signal.Metric TEAM_QUOTA = new Signal.Metric(
+            "murmur.team.quota",
+            Instrument.GAUGE,
+            false,
+            "By",
+            "What a team may store in gossip, and again in the ledger. Each gateway reports it.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.TEAM_NAME, Requirement.REQUIRED)));
+
+    /** Number of a team's requests that this gateway refused because of the team's limits. */
+    public static final Signal.Metric TEAM_REFUSALS = new Signal.Metric(
+            "murmur.team.refusals",
+            Instrument.COUNTER,
+            false,
+            "{request}",
+            "Number of a team's requests that this gateway refused because of the team's limits.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.TEAM_NAME, Requirement.REQUIRED)));
+
+    /** Number of a team's requests at this gateway. */
+    public static final Signal.Metric TEAM_REQUESTS = new Signal.Metric(
+            "murmur.team.requests",
+            Instrument.COUNTER,
+            false,
+            "{request}",
+            "Number of a team's requests at this gateway.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.TEAM_NAME, Requirement.REQUIRED)));
+
+    /** What a team has stored in the whole swarm. Each gateway reports it, unless it cannot measure it. */
+    public static final Signal.Metric TEAM_USAGE = new Signal.Metric(
+            "murmur.team.usage",
+            Instrument.GAUGE,
+            false,
+            "By",
+            "What a team has stored in the whole swarm. Each gateway reports it, unless it cannot measure it.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.TEAM_NAME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.TEAM_STORE, Requirement.REQUIRED)));
+
     /** Number of trace contexts that arrived with a new entry or a write. */
     public static final Signal.Metric TRACE_CONTEXTS = new Signal.Metric(
             "murmur.trace.contexts",
@@ -1674,6 +1729,11 @@ public final class MurmurMetrics {
             SUBSCRIPTION_CHANGES,
             SWARM_LEGACY,
             SWARM_PATTERNS,
+            TEAM_JOBS,
+            TEAM_QUOTA,
+            TEAM_REFUSALS,
+            TEAM_REQUESTS,
+            TEAM_USAGE,
             TRACE_CONTEXTS,
             TRUST_REFUSALS,
             VOTER_PENALTY,
@@ -1755,6 +1815,11 @@ public final class MurmurMetrics {
             Map.entry("murmur.state.writes", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.swarm.legacy", new Basic(List.of("murmur.legacy.kind"), List.of(), List.of())),
             Map.entry("murmur.swarm.patterns", new Basic(List.of("murmur.pattern.kind"), List.of(), List.of())),
+            Map.entry("murmur.team.jobs", new Basic(List.of("murmur.team.name"), List.of(), List.of())),
+            Map.entry("murmur.team.quota", new Basic(List.of("murmur.team.name"), List.of(), List.of())),
+            Map.entry("murmur.team.refusals", new Basic(List.of("murmur.team.name"), List.of(), List.of())),
+            Map.entry("murmur.team.requests", new Basic(List.of("murmur.team.name"), List.of(), List.of())),
+            Map.entry("murmur.team.usage", new Basic(List.of("murmur.team.name", "murmur.team.store"), List.of(), List.of())),
             Map.entry("murmur.trust.refusals", new Basic(List.of("error.type"), List.of(), List.of())),
             Map.entry("murmur.wire.refusals", new Basic(List.of(), List.of(), List.of())));
 
@@ -2353,6 +2418,31 @@ public final class MurmurMetrics {
     /** Number of patterns that the agent detects in the swarm. Reported only for kinds that are present. Unit: {@code {pattern}}. */
     public static LongGaugeBuilder swarmPatterns(Meter meter) {
         return meter.gaugeBuilder(SWARM_PATTERNS.name()).ofLongs().setUnit(SWARM_PATTERNS.unit()).setDescription(SWARM_PATTERNS.brief());
+    }
+
+    /** The number of a team's jobs that are connected to this gateway. Unit: {@code {job}}. */
+    public static LongGaugeBuilder teamJobs(Meter meter) {
+        return meter.gaugeBuilder(TEAM_JOBS.name()).ofLongs().setUnit(TEAM_JOBS.unit()).setDescription(TEAM_JOBS.brief());
+    }
+
+    /** What a team may store in gossip, and again in the ledger. Each gateway reports it. Unit: {@code By}. */
+    public static LongGaugeBuilder teamQuota(Meter meter) {
+        return meter.gaugeBuilder(TEAM_QUOTA.name()).ofLongs().setUnit(TEAM_QUOTA.unit()).setDescription(TEAM_QUOTA.brief());
+    }
+
+    /** Number of a team's requests that this gateway refused because of the team's limits. Unit: {@code {request}}. */
+    public static LongCounterBuilder teamRefusals(Meter meter) {
+        return meter.counterBuilder(TEAM_REFUSALS.name()).setUnit(TEAM_REFUSALS.unit()).setDescription(TEAM_REFUSALS.brief());
+    }
+
+    /** Number of a team's requests at this gateway. Unit: {@code {request}}. */
+    public static LongCounterBuilder teamRequests(Meter meter) {
+        return meter.counterBuilder(TEAM_REQUESTS.name()).setUnit(TEAM_REQUESTS.unit()).setDescription(TEAM_REQUESTS.brief());
+    }
+
+    /** What a team has stored in the whole swarm. Each gateway reports it, unless it cannot measure it. Unit: {@code By}. */
+    public static LongGaugeBuilder teamUsage(Meter meter) {
+        return meter.gaugeBuilder(TEAM_USAGE.name()).ofLongs().setUnit(TEAM_USAGE.unit()).setDescription(TEAM_USAGE.brief());
     }
 
     /** Number of trace contexts that arrived with a new entry or a write. Unit: {@code {context}}. */

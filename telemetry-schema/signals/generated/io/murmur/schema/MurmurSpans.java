@@ -25,7 +25,7 @@ public final class MurmurSpans {
             "A call at the caller's agent, including the search for a callee; a child of the request's span, or of the application's if it came as a frame.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
-            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CALL_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.CONDITIONALLY_REQUIRED)));
+            List.of(new Use(MurmurAttributes.Declared.ENDUSER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CALL_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.CONDITIONALLY_REQUIRED)));
 
     /** A call at a callee, from its arrival to the worker's response; a child of the client span, and the parent of the worker's spans. */
     public static final Signal.Span CALL_SERVER = new Signal.Span(
@@ -35,7 +35,7 @@ public final class MurmurSpans {
             "A call at a callee, from its arrival to the worker's response; a child of the client span, and the parent of the worker's spans.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
-            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CALL_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.CONDITIONALLY_REQUIRED)));
+            List.of(new Use(MurmurAttributes.Declared.ENDUSER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CALL_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.CONDITIONALLY_REQUIRED)));
 
     /** The time from learning of a census until it closes; a child of the span in which the agent learned of it. */
     public static final Signal.Span CENSUS_INTERNAL = new Signal.Span(

@@ -282,10 +282,10 @@ public final class FeatureRecorder implements FeatureSignals {
 
     @Override
     @SuppressWarnings("EnumOrdinal") // never persisted
-    public void called(CallSide side, String service, CallOutcome outcome, String error, long nanos) {
+    public void called(CallSide side, String service, String job, CallOutcome outcome, String error, long nanos) {
         Context span = begun == null
                 ? Context.root()
-                : trace(ofCause(), tracer -> callSpan(tracer, side, service, outcome), error, nanos);
+                : trace(ofCause(), tracer -> callSpan(tracer, side, service, job, outcome), error, nanos);
         if (instruments != null) {
             instruments
                     .calls()
@@ -296,10 +296,13 @@ public final class FeatureRecorder implements FeatureSignals {
         }
     }
 
-    private static SpanBuilder callSpan(Tracer tracer, CallSide side, String service, CallOutcome outcome) {
+    private static SpanBuilder callSpan(Tracer tracer, CallSide side, String service, String job, CallOutcome outcome) {
         SpanBuilder span = side == CallSide.CALLER
                 ? MurmurSpans.callClient(tracer, outcome)
                 : MurmurSpans.callServer(tracer, outcome);
+        if (!job.isEmpty()) {
+            span.setAttribute(MurmurAttributes.ENDUSER_ID, job);
+        }
         return service.isEmpty() ? span : span.setAttribute(MurmurAttributes.SERVICE_LABEL, service);
     }
 

@@ -114,8 +114,8 @@ public interface FeatureSignals {
     /** Records this agent's response to a query. */
     default void responded(QueryResponder responder, long nanos) {}
 
-    /** Records a call that has begun. Its service may be empty. */
-    default void called(CallSide side, String service, CallOutcome outcome, String error, long nanos) {}
+    /** Records a call that has begun. Its service may be empty, and so is its job unless a team made it. */
+    default void called(CallSide side, String service, String job, CallOutcome outcome, String error, long nanos) {}
 
     /** Records an operation on a lock. Call it on the request's thread. */
     default void locked(LockOperation operation, LockOutcome outcome, String error, long nanos) {}

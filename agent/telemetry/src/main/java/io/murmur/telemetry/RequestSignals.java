@@ -138,6 +138,7 @@ public final class RequestSignals {
         private final long startNanos = System.nanoTime();
         private Context context = Context.root();
         private @Nullable TraceContextOutcome refusal;
+        private @Nullable String job;
         /** Returns the started span. Null unless the request is sampled. */
         private @Nullable Function<Tracer, Span> span;
         /** What makes a time of {@link System#nanoTime} that of a span. */
@@ -176,6 +177,11 @@ public final class RequestSignals {
             return builder;
         }
 
+        /** Names the team's job that sent the request, as {@code TEAM/JOB}. */
+        public void setJob(String name) {
+            job = name;
+        }
+
         public boolean isSampled() {
             return span != null;
         }
@@ -206,6 +212,9 @@ public final class RequestSignals {
             if (started != null) {
                 var _ = sink.record(Span.fromContext(context).getSpanContext(), tracer -> {
                     Span ended = started.apply(tracer).setAllAttributes(outcome(status, failed));
+                    if (job != null) {
+                        ended.setAttribute(MurmurAttributes.ENDUSER_ID, job);
+                    }
                     if (failed) {
                         ended.setStatus(StatusCode.ERROR);
                     }

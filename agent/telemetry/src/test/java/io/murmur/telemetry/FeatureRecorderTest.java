@@ -75,7 +75,7 @@ class FeatureRecorderTest {
             for (CallSide side : CallSide.values()) {
                 for (CallOutcome outcome : CallOutcome.values()) {
                     String error = outcome == CallOutcome.OK ? "" : outcome.value();
-                    signals.causedByRequest().begin().called(side, "llm", outcome, error, NANOS);
+                    signals.causedByRequest().begin().called(side, "llm", "research/one", outcome, error, NANOS);
                 }
             }
             signals.locked(LockOperation.ACQUIRE, LockOutcome.ACQUIRED, "", NANOS);
@@ -200,7 +200,7 @@ class FeatureRecorderTest {
             for (int i = 0; i < 4_000; i++) {
                 signals.causedByApplication(parent + "-01")
                         .begin()
-                        .called(CallSide.CALLER, "", CallOutcome.OK, "", NANOS);
+                        .called(CallSide.CALLER, "", "", CallOutcome.OK, "", NANOS);
             }
 
             assertEquals(4_000, measured(MurmurMetrics.CALL_DURATION));

@@ -36,12 +36,14 @@ import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.OutcomeCounts;
+import io.murmur.telemetry.metric.TeamMetrics;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.rollup.RolledUpMetricsTest;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.trace.TraceAdmission;
+import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.murmur.telemetry.vocabulary.Loss;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
@@ -200,7 +202,10 @@ class TelemetryTest {
     @Test
     void theWholeRegistryIsEmittedAndNothingElse() {
         FollowSettings following = new FollowSettings(.5, 1.0 / TraceAdmission.CEILING, 4);
-        try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), following, SEED)) {
+        try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), following, SEED);
+                var _ = new TeamMetrics(
+                        Instrumentation.meter(live.openTelemetry()),
+                        () -> List.of(new TeamMetrics.Reading("research", 1, 9, 3, 1, 5L, 2L)))) {
             Stream.of(EventSamples.all(), EventSamples.traced(), TreeSamples.all(), SwarmSamples.all())
                     .forEach(events -> events.forEach(event -> telemetry.record(AGENT, NOW, event)));
             Stream.of(SwarmSamples.traced(), DecisionSamples.all(), DecisionSamples.census())

@@ -153,11 +153,12 @@ public final class RolledUpMetrics {
         }
     }
 
-    /** The alerts need the gauges of an agent with a trouble, of a voter and of a ledger replica. */
+    /** The alerts need the gauges of an agent with a trouble, of a voter and of a ledger replica; dashboards those of teams. */
     private static boolean exportsForItself(Collection<MetricData> own) {
         return hasTrouble(own, trouble -> !COMMON_TROUBLES.contains(trouble))
                 || Symptoms.sum(own, MurmurMetrics.AGENT_VOTER) > 0
                 || Symptoms.sum(own, MurmurMetrics.LEDGER_TROUBLES) > 0
+                || Symptoms.sum(own, MurmurMetrics.TEAM_QUOTA) > 0
                 || Points.of(MurmurMetrics.LEDGER_TERM, own).findAny().isPresent();
     }
 

@@ -11,6 +11,8 @@ import java.util.Objects;
 /** Validates one attribute of a sample. */
 final class AttributeRules {
     private static final String KEY = "attribute_key";
+    /** OpenTelemetry allows it on any span, so the imported definitions do not list it. */
+    private static final String GENERAL = "enduser.id";
 
     private final Declarations declared;
     private final NameRules names;
@@ -28,7 +30,7 @@ final class AttributeRules {
             String message = "Attribute '%s' does not exist in the registry.".formatted(name);
             findings.add(subject.finding(FindingId.MISSING_ATTRIBUTE, message, Map.of(KEY, name)));
         } else {
-            if (!subject.declares(attribute)) {
+            if (!subject.declares(attribute) && !name.equals(GENERAL)) {
                 String message = "Attribute '%s' is not declared here.".formatted(name);
                 findings.add(subject.finding(FindingId.ATTRIBUTE_NOT_DECLARED, message, Map.of(KEY, name)));
             }

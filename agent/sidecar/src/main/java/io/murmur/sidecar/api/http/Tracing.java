@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api.http;
 
+import io.murmur.sidecar.trust.access.Caller;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.RequestSignals.Request;
 import io.netty.handler.codec.http.HttpRequest;
@@ -27,6 +28,12 @@ record Tracing(@Nullable Request request) {
                         target.query(),
                         server.routes().template(target.path()),
                         name -> request.headers().getAll(name)));
+    }
+
+    void identify(Caller caller) {
+        if (request != null && caller.hasTeam()) {
+            request.setJob(caller.name());
+        }
     }
 
     /** Runs the handler inside the request's span, so that its log lines and its commands to the agent belong to it. */

@@ -25,29 +25,32 @@ final class CallSignals {
 
     private final FeatureSignals signals;
     private final String service;
+    /** The caller as {@code TEAM/JOB}; empty if it is in no team. */
+    private final String job;
     /** The context to send to the callee. */
     private final String context;
 
     private final long startNanos = System.nanoTime();
     private boolean cancelled;
 
-    private CallSignals(FeatureSignals begun, String service, String context) {
+    private CallSignals(FeatureSignals begun, String service, String job, String context) {
         this.signals = begun;
         this.service = service;
+        this.job = job;
         this.context = context;
     }
 
     /** @param application its context; may be empty */
-    static CallSignals calling(FeatureSignals cause, String service, String application, Bytes body) {
+    static CallSignals calling(FeatureSignals cause, String service, String job, String application, Bytes body) {
         if (cause.isPrivate() && !application.isEmpty()) {
             int position = ThreadLocalRandom.current().nextInt(application.length());
             String marked =
                     new StringBuilder(application).insert(position, RECORDED).toString();
-            return new CallSignals(cause.begin(privateSpan(marked, body)), service, marked);
+            return new CallSignals(cause.begin(privateSpan(marked, body)), service, job, marked);
         }
         FeatureSignals begun = cause.begin();
         String own = begun.traceparent();
-        return new CallSignals(begun, service, own == null ? application : own + RECORDED);
+        return new CallSignals(begun, service, job, own == null ? application : own + RECORDED);
     }
 
     static CallSignals serving(FeatureSignals recorder, Received call) {
@@ -55,7 +58,7 @@ final class CallSignals {
         FeatureSignals cause = marked.contains(RECORDED)
                 ? recorder.causedByPeer(context(call), marked.endsWith(RECORDED) ? 0 : privateSpan(marked, call.body()))
                 : recorder.causedByPeer("", 0);
-        return new CallSignals(cause.begin(), call.service(), "");
+        return new CallSignals(cause.begin(), call.service(), call.metadata().principal(), "");
     }
 
     private static long privateSpan(String marked, Bytes body) {
@@ -104,7 +107,7 @@ final class CallSignals {
             case "outcome_unknown", "internal" -> CallOutcome.UNKNOWN;
             default -> CallOutcome.NOT_STARTED;
         };
-        signals.called(CallSide.CALLER, service, outcome, error, System.nanoTime() - startNanos);
+        signals.called(CallSide.CALLER, service, job, outcome, error, System.nanoTime() - startNanos);
     }
 
     /** Notes that nobody waits for the worker's response any more. */
@@ -123,6 +126,7 @@ final class CallSignals {
         signals.called(
                 CallSide.CALLEE,
                 service,
+                job,
                 cancelled ? CallOutcome.CANCELLED : outcome,
                 error,
                 System.nanoTime() - startNanos);

@@ -23,7 +23,7 @@ public final class ClaimedCalls {
 
     /** Begins a call, and returns the trace context for its request. */
     public String calling(long number) {
-        CallSignals signals = CallSignals.calling(recorder, service, "", Bytes.NONE);
+        CallSignals signals = CallSignals.calling(recorder, service, "", "", Bytes.NONE);
         made.put(number, signals);
         return signals.forCallee();
     }

@@ -78,7 +78,11 @@ public final class OpenCalls implements Observer {
      */
     CallProgress call(CallSpec spec, FeatureSignals cause, @Nullable Consumer<StreamPart> reader) throws ApiException {
         CallSignals signals = CallSignals.calling(
-                cause, spec.service(), spec.traceparent(), spec.body().get());
+                cause,
+                spec.service(),
+                spec.metadata().principal(),
+                spec.traceparent(),
+                spec.body().get());
         try {
             String team = Team.ofJob(spec.metadata().principal());
             return team.isEmpty() ? open(spec, signals, reader) : openFor(team, spec, signals, reader);

@@ -10,6 +10,8 @@ import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.sidecar.feature.dns.DnsServer;
 import io.murmur.sidecar.feature.event.Handlers;
 import io.murmur.sidecar.feature.service.Registrations;
+import io.murmur.sidecar.feature.team.JobDocuments.TeamDocument;
+import io.murmur.sidecar.feature.team.JobDocuments.UsageDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.PatternWatch;
 import io.murmur.sidecar.host.node.Traces;
@@ -31,6 +33,7 @@ import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.SwarmGauges;
+import io.murmur.telemetry.metric.TeamMetrics;
 import io.murmur.telemetry.recent.SpanBuffer;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -72,6 +75,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
     private final Runnable closeRuntimeMetrics;
     private final LogBridge log;
     private volatile Supplier<Config> current;
+    private volatile @Nullable TeamMetrics teams;
 
     /**
      * Returns null if only unusable variables name a destination.
@@ -222,6 +226,23 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
                 new ApplicationCounts(services.health(), handlers.runs(), dns == null ? Map.of() : dns.answers()));
     }
 
+    /** Starts reporting the teams, unless it already does. The source may block: only collections call it. */
+    public void observeTeams(Supplier<List<TeamDocument>> source) {
+        if (teams == null) {
+            teams = new TeamMetrics(
+                    Instrumentation.meter(pipeline.openTelemetry()),
+                    () -> source.get().stream().map(AgentTelemetry::reading).toList());
+        }
+    }
+
+    private static TeamMetrics.Reading reading(TeamDocument team) {
+        UsageDocument usage = team.usage();
+        Long bytes = usage == null ? null : usage.bytes();
+        Long ledger = usage == null ? null : usage.ledgerBytes();
+        return new TeamMetrics.Reading(
+                team.team(), team.jobs(), team.quota(), team.requests(), team.refusals(), bytes, ledger);
+    }
+
     private static Set<AgentTrouble> kinds(Troubles troubles) {
         return troubles.active().stream()
                 .flatMap(report -> Stream.ofNullable(kind(report.trouble())))
@@ -302,6 +323,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
     public void close() {
         log.close();
         closeRuntimeMetrics.run();
+        Optional.ofNullable(teams).ifPresent(TeamMetrics::close);
         boolean receiverDown = !troubles.reason(Trouble.TELEMETRY).isEmpty();
         pipeline.close(receiverDown ? Duration.ZERO : Pipeline.CLOSE_TIMEOUT);
         telemetry.close();

@@ -35,6 +35,12 @@ final class SpanLabels {
                 .orElse(null);
     }
 
+    /** Returns the team's job that caused a span, or null. */
+    static @Nullable String job(BufferedSpan span) {
+        String job = span.text(MurmurAttributes.ENDUSER_ID);
+        return job == null ? null : "by " + shorten(job);
+    }
+
     static @Nullable String error(BufferedSpan span) {
         return span.failed()
                 ? shorten(Objects.requireNonNullElse(span.text(MurmurAttributes.ERROR_TYPE), "failed"))

@@ -67,7 +67,7 @@ public final class TraceDocuments {
      * @param startMillis the time since the start of the trace
      * @param millis its duration
      * @param error why it failed; absent if it did not
-     * @param note its status from 400 on, its peer, another group or a skewed clock; absent if there is nothing to note
+     * @param note its status from 400 on, a team's job, its peer, another group or a skewed clock; absent if there is nothing to note
      * @param slowest whether it is on the slowest path
      * @param folded the number of spans that this row replaces; 0 for a span
      * @param attributes absent for folded spans

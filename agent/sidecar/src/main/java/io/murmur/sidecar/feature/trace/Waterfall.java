@@ -201,6 +201,7 @@ final class Waterfall {
     private @Nullable String note(SpanNode node) {
         StringJoiner note = new StringJoiner(", ");
         Stream.ofNullable(SpanLabels.refusal(node.span)).forEach(note::add);
+        Stream.ofNullable(SpanLabels.job(node.span)).forEach(note::add);
         AgentSpans above = node.parent == null ? null : node.parent.agent;
         String peer = node.span.text(MurmurAttributes.PEER_ID);
         if (peer != null
