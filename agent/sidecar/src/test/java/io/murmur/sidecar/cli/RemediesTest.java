@@ -57,6 +57,7 @@ class RemediesTest {
             "AdmissionCheck: init",
             "Admissions: delegate --list",
             "JoinToken: invite",
+            "JoinToken: join --",
             "KeyRotation: keys use",
             "Tokens: token");
 

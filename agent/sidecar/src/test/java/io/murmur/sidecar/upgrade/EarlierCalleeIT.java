@@ -1,10 +1,12 @@
 package io.murmur.sidecar.upgrade;
 
+import static io.murmur.sidecar.feature.call.Calling.assertKind;
 import static io.murmur.sidecar.feature.call.Calling.awaitInstances;
 import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Requests;
@@ -12,6 +14,7 @@ import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver;
 import io.murmur.sidecar.testing.CommandRun;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,30 @@ class EarlierCalleeIT {
     @Test
     void inATree(@TempDir Path folder) throws Exception {
         assertExchangesCalls(folder, MixedAgents.TREE, 5);
+    }
+
+    /** Its worker would take the gateway for the caller. */
+    @Test
+    void anOldAgentGetsNoCallOfATeam(@TempDir Path folder) throws Exception {
+        String file = folder.resolve("tokens").toString();
+        String token = CommandRun.succeed("token", "x", "write", "--team", "a", "--call", "old", "--file", file);
+        try (MixedAgents agents = new MixedAgents(folder)) {
+            agents.startOld(0, MixedAgents.FLAT, 0);
+            agents.start(1, MixedAgents.FLAT, 0, file);
+            try (Events worker = agents.api(0).events("/v1/calls/old", null)) {
+                worker.next("ready", WorkerDocument.class);
+                Requests api = agents.api(1);
+                Eventually.until(
+                        () -> api.send(api.request("/v1/services/old").header("Authorization", "Bearer " + token))
+                                .body()
+                                .contains("a0"));
+                assertKind(
+                        "no-instance",
+                        api.send(api.request("/v1/calls?service=old&timeout=5s")
+                                .header("Authorization", "Bearer " + token)
+                                .POST(BodyPublishers.noBody())));
+            }
+        }
     }
 
     private static void assertCalls(Requests caller, Requests callee, String service) throws Exception {

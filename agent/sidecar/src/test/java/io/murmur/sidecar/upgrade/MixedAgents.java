@@ -91,7 +91,14 @@ final class MixedAgents implements AutoCloseable {
 
     /** Starts an agent of this release, and waits until it is ready. */
     void start(int agent, String topology, int seed) throws Exception {
-        current.put(agent, swarm.start(config(agent, topology, seed)));
+        start(agent, topology, seed, "");
+    }
+
+    /** @param tokens the API's token file */
+    void start(int agent, String topology, int seed, String tokens) throws Exception {
+        current.put(
+                agent,
+                swarm.start(config(agent, topology, seed).replace("api: {", "api: {tokens: '" + tokens + "', ")));
         Eventually.until(() -> api(agent).get("/v1/health/ready").statusCode() == 200);
     }
 

@@ -26,6 +26,8 @@ import io.murmur.sidecar.trust.access.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +46,7 @@ public final class JobService implements Workers.BuiltIn {
     private final Quotas quotas;
     private final Paces paces;
     private final Purge purge;
+    private CompletableFuture<List<TeamDocument>> measuring = CompletableFuture.completedFuture(List.of());
 
     enum Action {
         LIST,
@@ -120,9 +123,23 @@ public final class JobService implements Workers.BuiltIn {
                         .toList();
     }
 
-    /** Returns the teams as this agent knows them: with its own jobs and requests, and with their usage. May block. */
-    public List<TeamDocument> teams() {
-        return list(new Request(Action.MEASURE, "", "", 0, List.of())).teams();
+    /**
+     * Returns the teams with this agent's own jobs and requests. Their usage is missing if it takes over a second to
+     * measure, since a stalled ledger must not hold up the agent's other metrics.
+     */
+    public synchronized List<TeamDocument> teams() {
+        if (measuring.isDone()) {
+            measuring = CompletableFuture.supplyAsync(() -> teams(Action.MEASURE), TaskThreads::start);
+        }
+        return measuring
+                .copy()
+                .orTimeout(1, TimeUnit.SECONDS)
+                .exceptionally(_ -> teams(Action.LIST))
+                .join();
+    }
+
+    private List<TeamDocument> teams(Action action) {
+        return list(new Request(action, "", "", 0, List.of())).teams();
     }
 
     private JobsDocument list(Request request) {
