@@ -1,13 +1,13 @@
-"""Twenty tasks of the queue in tasks.py get one result each, although a worker dies in the middle of one."""
+"""Twenty tasks of the queue in tasks.py get one result each, although a sandbox dies in the middle of one."""
 
-import multiprocessing
 import os
 import signal
+import sys
 import time
 
 import murmur
 import tasks
-from local import dev_swarm
+from local import first_line, invite, sandbox, server
 
 
 def die(task: str) -> str:
@@ -16,29 +16,31 @@ def die(task: str) -> str:
     return "never recorded"
 
 
-def work(api: str, doomed: bool) -> None:
-    with murmur.Client(api) as client:
-        if doomed:
-            tasks.attempt(client, "report-7", die)
-        tasks.work(client)
+def submit(client: murmur.Client) -> None:
+    tasks.submit(client, (f"report-{n}" for n in range(20)))
+    print(tasks.status(client), flush=True)
+    while client.ledger.list(tasks.PENDING).all():  # report-7 is free again once its lock has expired
+        time.sleep(0.2)
+    print(tasks.status(client))
 
 
-def start(api: str, doomed: bool = False) -> multiprocessing.Process:
-    worker = multiprocessing.Process(target=work, args=(api, doomed), daemon=True)
-    worker.start()
-    return worker
+def main() -> None:
+    os.environ["MURMUR_LEDGER_REPLICAS"] = "1"  # a real swarm has three servers
+    with server("--ledger") as api:
+        invite(api, "--team", "reports")
+        with sandbox(__file__, "submit") as submitter:
+            print(first_line(submitter))
+            with sandbox(__file__, "die") as doomed:
+                print(first_line(doomed))
+            with sandbox(tasks.__file__, "work"), sandbox(tasks.__file__, "work"):
+                print(first_line(submitter))
 
 
 if __name__ == "__main__":
-    multiprocessing.set_start_method("spawn")
-    with dev_swarm(3) as swarm, murmur.Client(swarm["agents"][0]["api"]) as client:
-        first, *others = (agent["api"] for agent in swarm["agents"])
-        tasks.submit(client, (f"report-{n}" for n in range(20)))
-        print(tasks.status(client), flush=True)
-        start(first, doomed=True).join()
-        workers = [start(api) for api in others]
-        while client.ledger.list(tasks.PENDING).all():  # report-7 is free again once its lock has expired
-            time.sleep(0.2)
-        print(tasks.status(client))
-        for worker in workers:
-            worker.terminate()
+    match sys.argv[1:]:
+        case ["submit"]:
+            submit(murmur.Client())
+        case ["die"]:
+            tasks.attempt(murmur.Client(), "report-7", die)
+        case _:
+            main()

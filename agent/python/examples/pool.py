@@ -6,16 +6,12 @@ python pool.py --model   # with the model of model.py; needs `pip install torch 
 
 import contextlib
 import logging
-import os
-import socket
-import subprocess
 import sys
-import tempfile
 import time
 
 import model
 import murmur
-from local import first_line, running
+from local import first_line, invite, sandbox, server
 
 PROMPTS = [f"Translate to German: I have {n} books." for n in range(30)]
 
@@ -26,38 +22,20 @@ def stand_in(call: murmur.Call) -> str:
 
 
 def work() -> None:
-    logging.disable(logging.WARNING)  # the killed worker would report the loss of its agent
+    logging.disable(logging.WARNING)  # the killed worker would report the loss of its tunnel
+    print("joined", flush=True)
     if "--model" in sys.argv:
         model.work()
     else:
         murmur.Client().calls.serve("flan")(stand_in).run()
 
 
-def free_address() -> str:
-    with socket.socket(type=socket.SOCK_DGRAM) as probe:
-        probe.bind(("127.0.0.1", 0))
-        return f"127.0.0.1:{probe.getsockname()[1]}"
-
-
 def main() -> None:
-    os.environ["MURMUR_LOG_LEVEL"] = "error"
-    with tempfile.TemporaryDirectory() as home, contextlib.ExitStack() as processes:
-        init = ["murmur", "init", "--dir", home, "--bind", free_address(), "--api", "127.0.0.1:0"]
-        subprocess.run([*init, "--no-start"], check=True, capture_output=True)
-        first_line(processes.enter_context(running("murmur", "agent", "--config", f"{home}/murmur.yaml")))
-        api = f"unix:{home}/data/api.sock"
-        client = processes.enter_context(murmur.Client(api))
-        client.wait_ready()
-        invite = subprocess.run(["murmur", "invite", "--ephemeral", "--api", api], check=True, capture_output=True)
-        os.environ["MURMUR_JOIN_TOKEN"] = invite.stdout.split()[-1].decode()
-
-        # This is all that a sandbox runs. It needs the token, and writes no files.
-        join = ["murmur", "join", "--bind", "127.0.0.1:0", "--", sys.executable, __file__, "--work", *sys.argv[1:]]
-        sandboxes = [processes.enter_context(running(*join)) for _ in range(3)]
-        while len(client.services.instances("flan").all()) < 3:
-            if any(sandbox.poll() is not None for sandbox in sandboxes):
-                sys.exit("a sandbox did not start")
-            time.sleep(0.1)
+    with server() as api, murmur.Client(api) as client, contextlib.ExitStack() as processes:
+        invite(api, "--team", "models", "--serve", "flan")
+        sandboxes = [processes.enter_context(sandbox(__file__, "--work", *sys.argv[1:])) for _ in range(3)]
+        for each in sandboxes:
+            first_line(each)
         print("3 sandboxes have joined")
 
         answers = []
