@@ -52,6 +52,18 @@ public final class Contract {
                 .toList();
     }
 
+    /** Returns the names of an operation's query parameters. */
+    static List<String> queryParameters(String method, String path) {
+        return DOCUMENT.path("paths")
+                .path(path)
+                .path(method.toLowerCase(Locale.ROOT))
+                .path("parameters")
+                .valueStream()
+                .filter(parameter -> parameter.path("in").asText().equals("query"))
+                .map(parameter -> parameter.path("name").asText())
+                .toList();
+    }
+
     /** Fails if a response does not match its description. */
     static void check(HttpRequest request, HttpResponse<String> response) {
         String what = request.method() + " " + request.uri().getRawPath() + ": " + response.statusCode();

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.feature.gateway;
+
+import org.jspecify.annotations.NullMarked;
