@@ -60,11 +60,16 @@ public record Verdict(Kind kind, String reason, Bytes ticket, List<HostPort> gat
         in.readFully(message);
         RecordReader from = new RecordReader(Bytes.of(message));
         try {
-            return new Verdict(
+            Verdict verdict = new Verdict(
                     Kind.values()[from.u8()],
                     from.text(TEXT_BYTES_MAX),
                     from.sized(Login.TICKET_BYTES),
                     from.list(from.u8(), next -> HostPort.parse(next.text(TEXT_BYTES_MAX))));
+            var _ = from.bytes(from.remaining());
+            if (!from.isComplete()) {
+                throw new IllegalArgumentException("a field is truncated or too long");
+            }
+            return verdict;
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException("it does not speak this release's protocol", e);
         }
