@@ -422,4 +422,22 @@ class JoinTokensTest {
                 new TokenRecord(terms, TokenTerms.NEVER, true, Map.of(2L, new TokenRecord.Tally(3, 1)), List.of(9L));
         assertEquals(new TokenReport(2, token, List.of(101L)), TokenReport.read(2, written));
     }
+
+    @Test
+    void aTeamsTokenOfFormat3IsReadFromItsFileAndFromAReport() throws IOException {
+        String record = "03" + "ab".repeat(32) + "0000000000000007" + "0000000000000064" + "7fffffff" + "00"
+                + "0003" + "6c6162" + "0000000000400000" + "0000000000000032" + "01" + "0003" + "6c6c6d" + "01"
+                + "0002" + "6462" + "7fffffffffffffff" + "00" + "00" + "01" + "0000000000000009";
+        Bytes report = Bytes.of(HexFormat.of().parseHex(record + "00"));
+        TeamGrant grant = new TeamGrant("lab", 4 << 20, 50, List.of("llm"), List.of("db"));
+        TokenTerms terms = new TokenTerms(report.part(1, 32), 7, 100, TokenTerms.UNLIMITED, false, false, grant);
+        TokenRecord token = TokenRecord.of(terms).via(9);
+        assertEquals(new TokenReport(2, token, List.of()), TokenReport.read(2, report));
+        assertEquals(report, new TokenReport(2, token, List.of()).encode());
+
+        Files.write(
+                Files.createDirectories(directory(1)).resolve(Encodings.hex(terms.id()) + ".record"),
+                HexFormat.of().parseHex(record + "ffffffff"));
+        assertEquals(grant, status(issuer(1), terms.id()).team());
+    }
 }
