@@ -6,6 +6,7 @@ api: {bodyMax: 2MiB, writeWait: 2s, drain: 2s, watchHistory: 1024, watchersMax: 
   auditFiles: 2, users: [nobody]}
 dns: {bind: "127.0.0.1:7953", ttl: 2s}
 ledger: {advertise: 127.0.0.1}
+gateway: {advertise: "localhost:7946", requests: 1000}
 services:
   metrics: true
   reach: [localhost]
