@@ -129,8 +129,11 @@ public final class CounterWriter {
                 && open.receipts().size() == next.receipts().size()
                 && mayCoalesce(agent, name, own)) {
             coalesce(name, own, next);
-        } else if (write(agent, name, own, next, extension) instanceof WriteRejection reason) {
-            return new AddOutcome.Rejected(reason);
+        } else {
+            WriteRejection reason = write(agent, name, own, next, extension);
+            if (reason != null) {
+                return new AddOutcome.Rejected(reason);
+            }
         }
         if (receipt != null) {
             receipts.add(receipt, next);
