@@ -66,7 +66,8 @@ public final class InviteCommand extends ApiCommand {
     @Option(
             names = "--address",
             paramLabel = "HOST[:PORT]",
-            description = "Where new agents reach the issuer's gossip port (default: its advertised address).")
+            description =
+                    "Where new agents reach the issuer's gossip port (default: its advertised address), or a team's jobs the gateways.")
     private @Nullable String address;
 
     @Option(

@@ -50,7 +50,7 @@ final class GatewayChoice implements AutoCloseable {
 
     private volatile @Nullable GatewayLink current;
     private volatile String stop = "";
-    private volatile String trouble = "no gateway has responded";
+    private volatile String trouble;
     private volatile boolean closed;
 
     /** The TLS keys of the gateways that it has used. */
@@ -64,6 +64,8 @@ final class GatewayChoice implements AutoCloseable {
         this.token = token;
         this.job = job;
         this.seeds = Stream.concat(more.stream(), token.seeds().stream()).toList();
+        this.trouble =
+                seeds.stream().map(seed -> seed + ": it has not responded").collect(Collectors.joining("; "));
         this.dialer = dialer;
         this.log = log;
         // A connection to the present gateway needs no second look at its passport.

@@ -121,7 +121,9 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         List<HostPort> first =
                 Stream.concat(addresses(request).stream(), gateways.stream()).toList();
         OwnerKey secret = OwnerKey.generate(new SecureRandom(), new Hasher());
-        JoinToken token = JoinToken.of(secret, authority, untilMillis(request, true), seeds(first, own, delegation()))
+        // Jobs try addresses at random, so those that a sandbox cannot reach would delay its start.
+        List<HostPort> seeds = request.sent(ADDRESS) == null ? seeds(first, own, delegation()) : addresses(request);
+        JoinToken token = JoinToken.of(secret, authority, untilMillis(request, true), seeds)
                 .forTeam();
         return add(
                 own,

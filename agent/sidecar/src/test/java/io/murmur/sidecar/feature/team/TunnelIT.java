@@ -119,6 +119,7 @@ class TunnelIT {
     @Test
     void aProxyGetsTheGatewaysNameAndThePassword() throws Exception {
         String token = swarm.invite("a", "--address", "gateway.test:443");
+        assertEquals("[gateway.test:443]", JoinToken.parse(token).seeds().toString());
         try (ServerSocket proxy = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             var _ = inBackground(() -> {
                 while (true) {
