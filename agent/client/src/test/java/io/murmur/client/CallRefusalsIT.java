@@ -3,6 +3,7 @@ package io.murmur.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.client.CallChannel.Frame;
@@ -129,8 +130,9 @@ class CallRefusalsIT {
 
             FutureTask<String> once = call(client.withRetries(0), "once");
             channel.refuseNext(429, "team-limit");
-            MurmurException refusal = (MurmurException)
-                    assertThrows(ExecutionException.class, once::get).getCause();
+            MurmurException refusal = assertInstanceOf(
+                    MurmurException.class,
+                    assertThrows(ExecutionException.class, once::get).getCause());
             assertEquals("team-limit", refusal.kind());
             assertFalse(refusal.mayHaveBeenApplied());
         }

@@ -18,7 +18,7 @@ public final class GatewayTrust extends X509ExtendedTrustManager {
         this.refusal = refusal;
     }
 
-    /** @param refusal says why a certificate is refused, or returns the empty string */
+    /** Returns a context that accepts the certificates for which {@code refusal} returns the empty string. */
     public static SSLContext context(Function<X509Certificate, String> refusal) {
         try {
             SSLContext context = SSLContext.getInstance(GatewayCertificate.PROTOCOL);

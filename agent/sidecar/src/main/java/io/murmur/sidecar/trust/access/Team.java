@@ -30,7 +30,7 @@ public final class Team {
         return NAME.matcher(team).matches();
     }
 
-    /** @throws IllegalArgumentException if the text is no size, or too small */
+    /** Returns the bytes, or throws {@link IllegalArgumentException} if the text is no size, or too small. */
     public static long parseQuota(String text) {
         long bytes = Size.parse(text).bytes();
         if (bytes < QUOTA_MIN.bytes()) {
