@@ -139,7 +139,8 @@ class Load:
             body, start = json.dumps({"amount": 1, "id": str(random.random())}), time.monotonic()
             status = api.send("POST", f"counters/{self.seed}", body)[0]
             if status != 200:
-                status = api.send("POST", f"counters/{self.seed}?age={(time.monotonic() - start) * 1000:.0f}ms", body)[0]
+                age = (time.monotonic() - start) * 1000
+                status = api.send("POST", f"counters/{self.seed}?age={age:.0f}ms", body)[0]
             self.additions["counted" if status == 200 else "unknown"] += 1
 
     def call(self, api: Api) -> None:
@@ -367,7 +368,7 @@ class TeamsTest(WorkspaceTest):
             faults.append("a lock had two holders")
         if not load.holds or (kind == "drain" and set(load.calls) != {200}):
             faults.append(f"no job held the lock, or a drain has failed calls: {load.calls}")
-        print(f"seed {seed}, {kind} {name}: {len(load.written)} writes, {dict(load.additions)}, calls {dict(load.calls)}")
+        print(f"seed {seed}, {kind} {name}: {len(load.written)} writes,", dict(load.additions), dict(load.calls))
         return [f"seed {seed}: {fault}" for fault in faults]
 
     def test_faults_lose_nothing(self) -> None:
