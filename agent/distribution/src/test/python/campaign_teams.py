@@ -212,9 +212,9 @@ class TeamsTest(WorkspaceTest):
             self.admin("jobs", "stop", "--team", name, "--purge")
 
     @contextlib.contextmanager
-    def job(self, token: str) -> Iterator[tuple[subprocess.Popen[bytes], Api]]:
+    def job(self, token: str, *wrapper: str) -> Iterator[tuple[subprocess.Popen[bytes], Api]]:
         with open("jobs.log", "ab") as log:
-            words, env = [str(self.murmur), "join", "--", *COMMAND], {**BARE, "MURMUR_JOIN_TOKEN": token}
+            words, env = [*wrapper, str(self.murmur), "join", "--", *COMMAND], {**BARE, "MURMUR_JOIN_TOKEN": token}
             job = subprocess.Popen(words, env=env, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log)
         with job:
             assert job.stdout
@@ -301,7 +301,8 @@ class TeamsTest(WorkspaceTest):
         with self.team("calm") as calm, self.team("flood") as loud, contextlib.ExitStack() as stack:
             stack.callback(done.set)
             apis = [stack.enter_context(self.job(calm))[1] for _ in range(3)]
-            ports = [stack.enter_context(self.job(loud))[1].port for _ in range(3)]
+            # These jobs and their clients stand for other machines, so they must not take the cores that are measured.
+            ports = [stack.enter_context(self.job(loud, "nice", "-n19"))[1].port for _ in range(3)]
             threading.Thread(target=serve, args=(apis[0].port, threading.Event(), done), daemon=True).start()
             apis[0].json("PUT", "entries/k")
             until(lambda: all(api.json("GET", "entries/k") for api in apis))
@@ -309,7 +310,6 @@ class TeamsTest(WorkspaceTest):
             for port, kind in itertools.product(ports, ["writes", "overwrites", "calls", "locks", "connections"] * 2):
                 (process := multiprocessing.Process(target=flood, args=(port, kind))).start()
                 stack.callback(process.kill)
-                # Its client stands for another machine, so it must not take the cores that are measured.
                 os.setpriority(os.PRIO_PROCESS, process.pid or 0, 19)
             during = sample(apis, seconds)
             team = self.local("ada", "jobs?team=flood")["teams"][0]

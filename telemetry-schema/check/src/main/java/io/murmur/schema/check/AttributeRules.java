@@ -11,8 +11,8 @@ import java.util.Objects;
 /** Validates one attribute of a sample. */
 final class AttributeRules {
     private static final String KEY = "attribute_key";
-    /** OpenTelemetry allows it on any span, so the imported definitions do not list it. */
-    private static final String GENERAL = "enduser.id";
+    /** OpenTelemetry allows this namespace on any span, so the imported definitions do not list it. */
+    private static final String GENERAL = "enduser.";
 
     private final Declarations declared;
     private final NameRules names;
@@ -30,7 +30,7 @@ final class AttributeRules {
             String message = "Attribute '%s' does not exist in the registry.".formatted(name);
             findings.add(subject.finding(FindingId.MISSING_ATTRIBUTE, message, Map.of(KEY, name)));
         } else {
-            if (!subject.declares(attribute) && !name.equals(GENERAL)) {
+            if (!subject.declares(attribute) && !("span".equals(subject.type()) && name.startsWith(GENERAL))) {
                 String message = "Attribute '%s' is not declared here.".formatted(name);
                 findings.add(subject.finding(FindingId.ATTRIBUTE_NOT_DECLARED, message, Map.of(KEY, name)));
             }

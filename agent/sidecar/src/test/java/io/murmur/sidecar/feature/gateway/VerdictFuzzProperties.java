@@ -48,7 +48,7 @@ class VerdictFuzzProperties extends FuzzTarget {
     void theFieldsOfLaterReleasesAreIgnored() throws IOException {
         assertEquals(
                 new Verdict(Verdict.Kind.STOP, "", Bytes.NONE, List.of()),
-                read(new byte[] {0, 7, 4, 0, 0, 0, 0, 0, 42}));
+                read(new byte[] {0, 7, 5, 0, 0, 0, 0, 0, 42}));
     }
 
     private static Verdict read(byte[] input) throws IOException {
