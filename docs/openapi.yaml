@@ -7579,7 +7579,7 @@ paths:
   /v1/jobs/{job}:
     delete:
       operationId: deleteJobsByJob
-      summary: Stops the jobs named `JOB` or `TEAM/JOB`. Code that has read its token can connect again.
+      summary: Stops the jobs named `TEAM/JOB`. Code that has read its token can connect again.
       parameters:
         - name: job
           in: path

@@ -47,6 +47,6 @@ public record LocalUsers(List<String> others) {
                 : Problem.of(
                         ProblemKind.ROLE,
                         "the user " + account.name()
-                                + " may not use this agent; add it to the agent's group or to api.users");
+                                + " may not use this agent; add it to the agent's group or to api.users (MURMUR_API_USERS)");
     }
 }

@@ -12,12 +12,19 @@ public final class Paces {
     /** Only operators create teams. */
     private final Map<String, Pace> byTeam = new ConcurrentHashMap<>();
 
+    private final Map<String, Pace> connections = new ConcurrentHashMap<>();
+
     public Paces(IntSupplier perSecond) {
         this.perSecond = perSecond;
     }
 
     public Pace of(String team) {
         return byTeam.computeIfAbsent(team, _ -> new Pace(team, perSecond));
+    }
+
+    /** Paces new connections apart, since those of jobs that fail over must not get their locks' renewals refused. */
+    public Pace ofConnections(String team) {
+        return connections.computeIfAbsent(team, _ -> new Pace(team, perSecond));
     }
 
     public Set<String> teams() {

@@ -36,6 +36,7 @@ final class GatewayChoice implements AutoCloseable {
     /** While it has no gateway. One that still serves it allows a longer pause, and may have thousands of jobs. */
     private static final long PAUSE_MILLIS_MAX = 1_000;
 
+    private static final long SERVED_PAUSE_MILLIS_MIN = 500;
     private static final long SERVED_PAUSE_MILLIS_MAX = 8_000;
 
     private final JoinToken token;
@@ -107,7 +108,7 @@ final class GatewayChoice implements AutoCloseable {
             }
             boolean stays = served && link != null && link.verdict().kind() == Verdict.Kind.STAY;
             if (served != wasServed || stays) {
-                pauseMillis = PAUSE_MILLIS_MIN;
+                pauseMillis = served ? SERVED_PAUSE_MILLIS_MIN : PAUSE_MILLIS_MIN;
                 dueNanos = System.nanoTime();
                 if (!served && link != null && stop.isEmpty() && !closed) {
                     log.accept("lost the gateway " + link.address + ": "

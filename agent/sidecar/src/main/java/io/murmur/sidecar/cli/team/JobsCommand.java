@@ -111,7 +111,7 @@ public final class JobsCommand extends ApiCommand {
                 "The command of a stopped job gets SIGTERM, and SIGKILL after 15 s. Stopping a team deletes its join tokens, so run that at an issuer."
             })
     static final class Stop extends ApiCommand {
-        @Parameters(paramLabel = "JOB", arity = "0..1", description = "The job, as `murmur jobs` shows it.")
+        @Parameters(paramLabel = "JOB", arity = "0..1", description = "TEAM/JOB, as `murmur jobs` shows it.")
         private @Nullable String job;
 
         @Option(names = "--team", paramLabel = "NAME", description = "Stop all jobs of this team, and admit no more.")

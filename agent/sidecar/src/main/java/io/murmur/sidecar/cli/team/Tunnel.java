@@ -37,6 +37,7 @@ public final class Tunnel implements AutoCloseable {
 
     private final GatewayChoice gateways;
     private final ServerSocket local;
+    private final LocalUsers users;
 
     /** A gateway paces a team's new connections by making each keep its permit for longer. */
     private final Semaphore opening = new Semaphore(4, true);
@@ -50,6 +51,8 @@ public final class Tunnel implements AutoCloseable {
             JoinToken token, String job, List<HostPort> more, Map<String, String> environment, Consumer<String> log)
             throws IOException {
         gateways = new GatewayChoice(token, job, more, new Dialer(environment), log);
+        users = new LocalUsers(
+                List.of(environment.getOrDefault("MURMUR_API_USERS", "").split("[,\\s]+", -1)));
         local = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
         daemon(gateways::run);
         daemon(() -> {
@@ -101,10 +104,9 @@ public final class Tunnel implements AutoCloseable {
     private void forward(Socket client) throws IOException, InterruptedException {
         try (client) {
             client.setTcpNoDelay(true);
-            Problem refusal = Libc.MAC
+            Problem refusal = Libc.MAC || users.others().contains("*")
                     ? null
-                    : new LocalUsers(List.of())
-                            .refusal(client.getRemoteSocketAddress(), client.getLocalSocketAddress());
+                    : users.refusal(client.getRemoteSocketAddress(), client.getLocalSocketAddress());
             for (long endNanos = System.nanoTime() + HOLD_NANOS; refusal == null; Thread.sleep(POLL_MILLIS)) {
                 GatewayLink link = gateways.current();
                 if (link != null && forward(client, link)) {

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 
 /** Admits jobs and members at a gateway's port, and keeps the jobs that are connected. Thread-safe. */
 public final class ConnectedJobs implements LoginHandler.Logins {
-    /** What a TLS handshake counts against a team's requests. */
-    private static final int CONNECTION_COST = 10;
+    /** A TLS handshake takes as long as this many requests. */
+    private static final int CONNECTION_COST = 40;
 
     private final TeamTokens tokens;
     private final Workers workers;
@@ -150,7 +150,8 @@ public final class ConnectedJobs implements LoginHandler.Logins {
             return;
         }
         String team = job.caller().team();
-        long pauseMillis = TimeUnit.NANOSECONDS.toMillis(paces.of(team).charge(CONNECTION_COST));
+        long pauseMillis =
+                TimeUnit.NANOSECONDS.toMillis(paces.ofConnections(team).charge(CONNECTION_COST));
         var _ = connection.writeAndFlush(Unpooled.buffer(1).writeByte((int) pauseMillis / Verdict.PAUSE_MILLIS));
         server.get().serve(connection, job.caller(), job, places.take(connection, team) ? null : tooMany(team));
         job.add(connection);

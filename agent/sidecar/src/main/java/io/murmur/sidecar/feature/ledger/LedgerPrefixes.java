@@ -42,6 +42,12 @@ public final class LedgerPrefixes {
         return bytes;
     }
 
+    /** Returns the size of a key's value, or -1 if it has none. */
+    public long valueBytes(String key) throws ApiException {
+        LedgerValue found = calls().call(ledger -> ledger.get(key));
+        return found.exists() ? found.value().length() : -1;
+    }
+
     /** Counts the sessions that hold or await each lock. */
     public long permits(String prefix) throws ApiException {
         long permits = 0;

@@ -59,8 +59,7 @@ record JobRoutes(Node node, GatewayDirectory directory, TeamTokens tokens, OpenC
                         .responds(JobsDocument.class),
                 Route.delete("/v1/jobs/{job}", this::stopJob)
                         .role(AccessRole.ADMIN)
-                        .summary(
-                                "Stops the jobs named `JOB` or `TEAM/JOB`. Code that has read its token can connect again.")
+                        .summary("Stops the jobs named `TEAM/JOB`. Code that has read its token can connect again.")
                         .responds(StoppedDocument.class)
                         .problems(ProblemKind.NOT_FOUND, ProblemKind.PARTIAL),
                 Route.delete("/v1/teams/{team}", this::stopTeam)
@@ -186,11 +185,11 @@ record JobRoutes(Node node, GatewayDirectory directory, TeamTokens tokens, OpenC
     private ApiResponse stopJob(ApiRequest request) throws ApiException {
         String name = request.keyText();
         String job = name.substring(name.indexOf('/') + 1);
-        if (!Tokens.isValidName(job)) {
-            throw ApiException.badRequest("name a job as `murmur jobs` shows it");
+        if (name.equals(job) || !Tokens.isValidName(job)) {
+            throw ApiException.badRequest("name a job as TEAM/JOB, or a whole team with --team");
         }
         List<String> missing = new ArrayList<>();
-        int jobs = stop(name.equals(job) ? "" : team(Team.ofJob(name)), job, List.of(), missing);
+        int jobs = stop(team(Team.ofJob(name)), job, List.of(), missing);
         if (jobs == 0) {
             throw missing.isEmpty()
                     ? new ApiException(Problem.notFound("no gateway has a job " + name))
@@ -215,9 +214,17 @@ record JobRoutes(Node node, GatewayDirectory directory, TeamTokens tokens, OpenC
     private ApiResponse stopTeam(ApiRequest request) throws ApiException {
         String team = team(request.keyText());
         boolean purges = request.choice(PURGE).equals("true");
-        List<TeamTokens.Token> known = tokens.refresh().values().stream()
-                .filter(token -> token.grant().team().equals(team))
-                .toList();
+        List<TeamTokens.Token> known = (tokens.isIssuer() ? tokens.atIssuer() : tokens.refresh())
+                .values().stream()
+                        .filter(token -> token.grant().team().equals(team))
+                        .toList();
+        // The names of what never was a team belong to members.
+        if (known.isEmpty() && (!purges || !hasMadeRequests(team))) {
+            throw new ApiException(Problem.notFound("no join token belongs to the team " + team
+                    + (purges
+                            ? "; if it has left data, first run `murmur invite --team " + team + " --force`"
+                            : "; API tokens are removed from their file")));
+        }
         List<Long> deleted = tokens.isIssuer()
                         || known.stream().anyMatch(token -> token.end().isEmpty())
                 ? tokens.delete(team)
@@ -244,10 +251,12 @@ record JobRoutes(Node node, GatewayDirectory directory, TeamTokens tokens, OpenC
                 }
             }
         }
-        if (known.isEmpty() && deleted.isEmpty() && !purges) {
-            throw new ApiException(Problem.notFound(
-                    "no join token belongs to the team " + team + "; API tokens are removed from their file"));
-        }
         return ApiResponse.json(200, new StoppedDocument(deleted.size(), jobs, purged, more, missing));
+    }
+
+    private boolean hasMadeRequests(String team) {
+        var request = new JobService.Request(JobService.Action.LIST, team, "", 0, List.of());
+        return ask(agents(), request, JobsDocument.class, new ArrayList<>()).stream()
+                .anyMatch(part -> !part.teams().isEmpty());
     }
 }

@@ -48,8 +48,12 @@ final class Quotas {
                         () -> Math.max(1, gateways.serving().size())));
     }
 
-    /** Runs a request that takes up to these amounts, or refuses it. */
-    ApiResponse within(Caller caller, Map<Resource, Long> amounts, SharedRun.Task<ApiResponse> request)
+    /** Runs a request that takes up to these amounts, or refuses it, unless a closer look finds that it takes nothing. */
+    ApiResponse within(
+            Caller caller,
+            Map<Resource, Long> amounts,
+            SharedRun.Task<Boolean> takesNothing,
+            SharedRun.Task<ApiResponse> request)
             throws ApiException {
         if (caller.quota() > 0) {
             stated.put(caller.team(), caller.quota());
@@ -59,11 +63,12 @@ final class Quotas {
             for (Map.Entry<Resource, Long> amount : amounts.entrySet()) {
                 Allowance allowance = allowance(caller.team(), amount.getKey());
                 Allowance.Use use = allowance.take(amount.getValue());
-                if (use != null) {
+                if (use == null) {
+                    taken.put(allowance, amount.getValue());
+                } else if (!takesNothing.run()) {
                     throw paces.of(caller.team())
                             .refuse(ProblemKind.QUOTA, amount.getKey().describe(use, amount.getValue()));
                 }
-                taken.put(allowance, amount.getValue());
             }
             return request.run();
         } finally {

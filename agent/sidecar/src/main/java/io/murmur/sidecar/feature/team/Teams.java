@@ -35,9 +35,10 @@ public final class Teams implements Feature {
     /** @param copies must have observed the agent since it started */
     public Teams(Node node, Needs needs, Copies copies) {
         SessionOwners sessions = new SessionOwners(needs.ledger);
-        Quotas quotas = new Quotas(needs.tokens, needs.directory, new Usage(node, needs.ledger, sessions), needs.paces);
+        Usage usage = new Usage(node, needs.ledger, sessions);
+        Quotas quotas = new Quotas(needs.tokens, needs.directory, usage, needs.paces);
         copies.start(node, needs.calls, needs.workers, needs.directory, needs.gateway);
-        gate = new Gate(node, quotas, sessions, copies);
+        gate = new Gate(node, usage, quotas, sessions, copies);
         service = new JobService(
                 node, needs.gateway, needs.tokens, quotas, needs.paces, new Purge(node, needs.ledger, quotas));
         needs.workers.serve(JobService.NAME, service);

@@ -45,7 +45,7 @@ class IncompleteIT {
             + "|\\w+ /v1/(application|discarded|network|patterns|tree|leader|groups|members|swarm|revocations|admission"
             + "|authority/(plans|passports|deletions)|ledger[-a-z]*|sessions|locks|locks-watch|queries|query-responses"
             + "|calls|call-[a-z]+|workers|traces|reports|tags|reload|keys|key-permits|version|access|health"
-            + "|passport-request|member-keys|join-tokens|enrolments|issuers|delegations|capacity)(/.*)?";
+            + "|passport-request|member-keys|join-tokens|enrolments|issuers|delegations|capacity|jobs|teams)(/.*)?";
 
     @AutoClose
     private final TestSwarm swarm = new TestSwarm("{agent: {leave: 10ms}, dns: {bind: '127.0.0.1:0'}}");

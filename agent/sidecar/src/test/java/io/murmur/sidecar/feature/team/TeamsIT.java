@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators and jobs do in a swarm whose gateways all run. */
 @Timeout(180)
@@ -170,6 +172,36 @@ class TeamsIT {
                             .put("/v1/entries/again", "x".repeat(bytes))
                             .statusCode());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"entries", "ledger"})
+    void aFullTeamMayReplaceAValueByOneThatIsNoLarger(String store) throws Exception {
+        Requests api = api(swarm.job(swarm.invite("tight-" + store, "--quota", "512KiB"), "one"));
+        String keys = "/v1/" + store + "/";
+        api.put(keys + "status", "x".repeat(2_000));
+        int key = 0;
+        for (int bytes : List.of(30_000, 1_000)) {
+            while (api.put(keys + key, "x".repeat(bytes)).statusCode() == 200) {
+                key++;
+            }
+        }
+        assertKind("quota", api.put(keys + "status", "y".repeat(2_001)));
+        assertKind("quota", api.put(keys + "other", "y".repeat(2_000)));
+        assertEquals(200, api.put(keys + "status", "y".repeat(2_000)).statusCode());
+    }
+
+    @Test
+    void aStopReachesNoNamesOfMembersOrOfOtherTeams() throws Exception {
+        swarm.run("put", "team/never/k", "v").expect(0);
+        assertTrue(swarm.run("jobs", "stop", "--team", "never", "--purge")
+                .expectError(1)
+                .contains("no join token"));
+        assertEquals("v", swarm.run("get", "team/never/k").assertSuccess());
+
+        Tunnel job = swarm.job(swarm.invite("named", "--quota", "512KiB"), "common");
+        assertTrue(swarm.run("jobs", "stop", "common").err().contains("TEAM/JOB"));
+        assertEquals(200, api(job).get("/v1/entries").statusCode());
     }
 
     @Test

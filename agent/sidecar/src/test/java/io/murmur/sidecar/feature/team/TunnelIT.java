@@ -90,6 +90,14 @@ class TunnelIT {
     }
 
     @Test
+    void manyNewConnectionsGetNoRequestRefused() throws Exception {
+        String token = swarm.invite("a");
+        for (int i = 0; i < 15; i++) {
+            assertEquals(200, api(swarm.job(token, "job")).get("/v1/version").statusCode());
+        }
+    }
+
+    @Test
     void aJobEndsWithItsToken() throws Exception {
         Tunnel job = swarm.tunnel(swarm.invite("a", "--ttl", "2s"), "one", Map.of());
         Eventually.until(() -> job.stop().equals(Optional.of("its token has expired")));
