@@ -55,7 +55,7 @@ def test_a_retry_waits_for_as_long_as_the_agent_asks(relayed: Client, relay: Rel
     assert relay.count(b"PUT") == 2
 
 
-@pytest.mark.parametrize(("status", "kind"), [(503, "leaving"), (429, "team-limit")])
+@pytest.mark.parametrize(("status", "kind"), [(503, "leaving"), (503, "no-gateway"), (429, "team-limit")])
 def test_what_is_refused_for_the_moment_is_retried(
     relayed: Client, relay: Relay, name: str, status: int, kind: str
 ) -> None:

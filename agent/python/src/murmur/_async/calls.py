@@ -230,7 +230,7 @@ class AsyncCalls:
                     patience, connecting = patience - pause, None
                     await sleep(pause)
                     continue
-                if error.kind != "unreachable":
+                if error.kind not in ("unreachable", "no-gateway"):
                     raise
                 await sleep(connecting.left(next(pauses)))  # nothing was sent
                 if connecting.passed:

@@ -231,7 +231,7 @@ class Calls:
                     patience, connecting = patience - pause, None
                     sleep(pause)
                     continue
-                if error.kind != "unreachable":
+                if error.kind not in ("unreachable", "no-gateway"):
                     raise
                 sleep(connecting.left(next(pauses)))  # nothing was sent
                 if connecting.passed:

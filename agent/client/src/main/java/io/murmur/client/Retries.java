@@ -32,6 +32,7 @@ record Retries(int max) {
             "joining",
             "partial",
             "leaving",
+            "no-gateway",
             "team-limit",
             "no-quorum",
             "not-running",

@@ -7,6 +7,12 @@ public interface RemoteJob {
     /** Returns whether it is about to continue at another gateway. */
     boolean isMoving();
 
+    /** Waits briefly for a sign that it has not given up on this gateway, and returns whether there is one. */
+    boolean awaitPresence();
+
+    /** Runs a task that deletes what the job wrote. If it may have moved, that waits for its later writes. */
+    void whenEnded(Runnable task);
+
     /** Returns whether it may have made a request at another gateway within this time. */
     boolean mayHaveBeenElsewhere(Duration within);
 }

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A job's stay at one gateway: its control connection, and the connections that it carries there. Thread-safe. */
 final class GatewayLink implements AutoCloseable {
-    private static final long SILENCE_NANOS = 3 * Verdict.INTERVAL.toNanos();
 
     /** Behind a load balancer, a connection may reach another gateway. */
     private static final int ATTEMPTS_MAX = 32;
@@ -180,7 +179,7 @@ final class GatewayLink implements AutoCloseable {
     }
 
     boolean isSilent() {
-        return System.nanoTime() - heardNanos > SILENCE_NANOS;
+        return System.nanoTime() - heardNanos > Verdict.SILENCE.toNanos();
     }
 
     @Override

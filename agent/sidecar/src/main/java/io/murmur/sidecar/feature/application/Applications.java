@@ -2,10 +2,12 @@ package io.murmur.sidecar.feature.application;
 
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.EventStream;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.api.http.RemoteJob;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.application.ApplicationDocuments.ApplicationDocument;
 import io.murmur.sidecar.host.node.Node;
@@ -54,7 +56,7 @@ public final class Applications implements Feature {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.get("/v1/application", _ -> stream())
+        return List.of(Route.get("/v1/application", this::stream)
                 .role(AccessRole.WRITE)
                 .summary(
                         "Starts an application: writes with its id last until this stream of server-sent events closes.")
@@ -62,12 +64,14 @@ public final class Applications implements Feature {
                 .problems(ProblemKind.WATCHERS));
     }
 
-    private ApiResponse stream() {
+    private ApiResponse stream(ApiRequest request) {
+        RemoteJob job = request.job();
         String id = UUID.randomUUID().toString();
         return ApiResponse.stream(channel -> {
             EventStream stream = new EventStream(channel);
             open.add(id);
-            stream.start(node.config().api().heartbeat().nanos(), () -> end(id));
+            Runnable end = () -> end(id);
+            stream.start(node.config().api().heartbeat().nanos(), job == null ? end : () -> job.whenEnded(end));
             stream.send("ready", new ApplicationDocument(id));
             stream.flush();
             return () -> {};

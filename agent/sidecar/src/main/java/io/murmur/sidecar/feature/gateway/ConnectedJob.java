@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** A job at this gateway: its control connection, and the others. Changes only on their event loop. */
 public final class ConnectedJob implements RemoteJob {
@@ -23,6 +25,8 @@ public final class ConnectedJob implements RemoteJob {
     private static final int UNANSWERED_MAX = 10;
 
     private static final long MOVING_POLL_MILLIS = 20;
+    /** A little less than the silence after which a tunnel moves. */
+    static final long LEASE_NANOS = Verdict.SILENCE.minusMillis(500).toNanos();
 
     final Channel control;
     final Bytes ticket;
@@ -30,12 +34,17 @@ public final class ConnectedJob implements RemoteJob {
     private final long token;
     private final boolean moved;
     private final Workers workers;
+    private final Consumer<Runnable> later;
     private final String address;
     private final long sinceMillis = System.currentTimeMillis();
     private final long sinceNanos = System.nanoTime();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
     private volatile Stage stage = Stage.HERE;
     private int unanswered;
+    /** When the first verdict without a response was sent. */
+    private long askedNanos;
+    /** When a verdict was sent that the tunnel has responded to. It cannot have found this gateway silent since. */
+    private volatile long confirmedNanos = sinceNanos;
 
     private enum Stage {
         HERE,
@@ -45,13 +54,21 @@ public final class ConnectedJob implements RemoteJob {
         GONE
     }
 
-    ConnectedJob(Channel control, Bytes ticket, Caller caller, Login.Control login, Workers workers) {
+    /** @param later runs a task once this gateway has heard of all writes until now */
+    ConnectedJob(
+            Channel control,
+            Bytes ticket,
+            Caller caller,
+            Login.Control login,
+            Workers workers,
+            Consumer<Runnable> later) {
         this.control = control;
         this.ticket = ticket;
         this.caller = caller;
         this.token = login.token();
         this.moved = login.moved();
         this.workers = workers;
+        this.later = later;
         this.address = Addresses.text((InetSocketAddress) control.remoteAddress());
         LOG.log(System.Logger.Level.INFO, "the job {0} has connected from {1}", caller.name(), address);
         var _ = control.closeFuture().addListener(_ -> {
@@ -94,6 +111,28 @@ public final class ConnectedJob implements RemoteJob {
         return stage == Stage.GONE || (moved && System.nanoTime() - sinceNanos < within.toNanos());
     }
 
+    private boolean isPresent() {
+        return System.nanoTime() - confirmedNanos < LEASE_NANOS;
+    }
+
+    @Override
+    public boolean awaitPresence() {
+        long endNanos = System.nanoTime() + LEASE_NANOS;
+        while (!isPresent() && control.isActive() && System.nanoTime() - endNanos < 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MOVING_POLL_MILLIS));
+        }
+        return isPresent();
+    }
+
+    @Override
+    public void whenEnded(Runnable task) {
+        if (isPresent()) {
+            task.run();
+        } else {
+            later.accept(task);
+        }
+    }
+
     void add(Channel connection) {
         connections.add(connection);
         var _ = connection.closeFuture().addListener(_ -> connections.remove(connection));
@@ -104,6 +143,7 @@ public final class ConnectedJob implements RemoteJob {
 
     /** Sends the periodic verdict. */
     void send(Stance stance) {
+        askedNanos = unanswered == 0 ? System.nanoTime() : askedNanos;
         if (++unanswered > UNANSWERED_MAX || (stage == Stage.GONE && connections.isEmpty())) {
             var _ = control.close();
         } else {
@@ -119,6 +159,7 @@ public final class ConnectedJob implements RemoteJob {
 
     /** Handles the tunnel's response to a verdict. */
     void onResponse(int response, Stance stance) {
+        confirmedNanos = unanswered > 0 ? askedNanos : confirmedNanos;
         unanswered = 0;
         if (response == Verdict.READY && stage == Stage.HERE) {
             stage = Stage.MOVING;

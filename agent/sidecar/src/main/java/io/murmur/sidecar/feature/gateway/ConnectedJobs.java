@@ -34,6 +34,7 @@ public final class ConnectedJobs implements LoginHandler.Logins {
     private final Supplier<Bytes> tlsKey;
     private final Supplier<GatewayServer> server;
     private final Places places = new Places();
+    private final CatchUp catchUp = new CatchUp();
     private final SecureRandom random = new SecureRandom();
     private final Map<Bytes, ConnectedJob> byTicket = new ConcurrentHashMap<>();
 
@@ -75,6 +76,7 @@ public final class ConnectedJobs implements LoginHandler.Logins {
     void follow(Stance next) {
         boolean changed = !next.reason().equals(stance.reason());
         stance = next;
+        catchUp.tick(next.kind() == Verdict.Kind.STAY, System.nanoTime());
         if (changed) {
             all().forEach(job -> job.control.eventLoop().execute(() -> judge(job)));
         }
@@ -102,8 +104,8 @@ public final class ConnectedJobs implements LoginHandler.Logins {
         }
         byte[] ticket = new byte[Login.TICKET_BYTES];
         random.nextBytes(ticket);
-        ConnectedJob job =
-                new ConnectedJob(connection, Bytes.of(ticket), token.grant().caller(login.job()), login, workers);
+        ConnectedJob job = new ConnectedJob(
+                connection, Bytes.of(ticket), token.grant().caller(login.job()), login, workers, catchUp::after);
         byTicket.put(job.ticket, job);
         long nanos = Verdict.INTERVAL.toNanos();
         var verdicts = connection.eventLoop().scheduleWithFixedDelay(() -> judge(job), 0, nanos, TimeUnit.NANOSECONDS);

@@ -19,6 +19,9 @@ import java.util.List;
  */
 public record Verdict(Kind kind, String reason, Bytes ticket, List<HostPort> gateways) {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
+    /** A tunnel that has had no verdict for this long moves. */
+    public static final Duration SILENCE = INTERVAL.multipliedBy(3);
+
     public static final int READY = 1;
 
     /** The unit of the byte that starts a data connection, which asks the tunnel to open further ones more slowly. */

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.cli.team;
+
+import org.jspecify.annotations.NullMarked;
