@@ -49,7 +49,7 @@ public final class Gateway implements Feature {
     private volatile String failure = "it has not opened its port";
     private GatewayPort.@Nullable Opener opener;
     private int leaderlessTicks;
-    private boolean stopping;
+    private volatile boolean stopping;
 
     /** @param ledger null if this agent has none */
     public Gateway(
@@ -90,6 +90,10 @@ public final class Gateway implements Feature {
     public @Nullable ConnectedJobs jobs() {
         GatewayPort open = port;
         return open == null ? null : open.jobs;
+    }
+
+    public boolean isStopping() {
+        return stopping;
     }
 
     /** Notes that no peer has confirmed a job's write, which is the first sign of being cut off. */

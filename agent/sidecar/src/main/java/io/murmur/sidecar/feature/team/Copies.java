@@ -62,8 +62,11 @@ public final class Copies implements Observer {
 
     void start(Node node, OpenCalls calls, Workers workers, GatewayDirectory directory, Gateway gateway) {
         started = new Started(node, calls, directory, gateway);
+        // Any call names recent writes. A stopping agent waits until its successes are delivered, and these never end.
         workers.serve(
-                SERVICE, (_, respond) -> respond.accept(CallOutcome.OK, Bytes.NONE)); // any call names recent writes
+                SERVICE,
+                (_, respond) ->
+                        respond.accept(gateway.isStopping() ? CallOutcome.NOT_SERVED : CallOutcome.OK, Bytes.NONE));
     }
 
     /** Must precede the write. */

@@ -39,7 +39,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,9 +93,12 @@ class TunnelIT {
 
     @Test
     void manyNewConnectionsGetNoRequestRefused() throws Exception {
-        String token = swarm.invite("a");
-        for (int i = 0; i < 15; i++) {
-            assertEquals(200, api(swarm.job(token, "job")).get("/v1/version").statusCode());
+        Tunnel job = swarm.job(swarm.invite("a"), "one");
+        List<Future<Integer>> statuses = IntStream.range(0, 8)
+                .mapToObj(_ -> inBackground(() -> api(job).get("/v1/version").statusCode()))
+                .toList();
+        for (Future<Integer> status : statuses) {
+            assertEquals(200, status.get());
         }
     }
 
