@@ -65,7 +65,7 @@ final class RouteTable {
 
     private ApiResponse route(ApiRequest request) throws ApiException {
         String path = request.path();
-        List<Route> found = path.equals("*") ? routes : matching(path);
+        List<Route> found = path.equals("*") && request.method().equals("OPTIONS") ? routes : matching(path);
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         for (Route route : found) {
             if (route.method().equals(method)) {

@@ -76,6 +76,11 @@ class TeamNamesFuzzProperties extends FuzzTarget {
         ACCEPTED.forEach(request -> assertEquals(204, send(request), request));
     }
 
+    @Example
+    void anAsteriskSelectsNoRoute() {
+        assertEquals(404, send("PUT *\n"));
+    }
+
     @Override
     protected void check(byte[] input) {
         int status = send(new String(input, ISO_8859_1));
