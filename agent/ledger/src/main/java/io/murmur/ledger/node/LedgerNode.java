@@ -141,12 +141,13 @@ public final class LedgerNode implements AutoCloseable {
     }
 
     public Ledger ledger() {
+        return ledger(node.settings().name());
+    }
+
+    /** Returns a view whose new sessions have this owner. */
+    public Ledger ledger(String owner) {
         return new RoutedLedger(
-                node.settings().name(),
-                this::lanes,
-                this::status,
-                node.settings().pacing().deadline(),
-                "");
+                owner, this::lanes, this::status, node.settings().pacing().deadline(), "");
     }
 
     /** Returns the backup, restore and erasure operations. Throws {@link LedgerException} until there is a ledger. */

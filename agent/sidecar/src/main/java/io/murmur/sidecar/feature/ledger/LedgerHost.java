@@ -129,8 +129,17 @@ public final class LedgerHost implements AutoCloseable {
 
     /** Returns the ledger. Its requests join the current thread's trace, if that is sampled. */
     public Ledger ledger() {
+        return traced(member.ledger());
+    }
+
+    /** The same, for a caller that owns its sessions. */
+    public Ledger ledger(String owner) {
+        return traced(member.ledger(owner));
+    }
+
+    private Ledger traced(Ledger ledger) {
         String traceparent = signals == null ? "" : signals.traceparent();
-        return traceparent.isEmpty() ? member.ledger() : member.ledger().traced(traceparent);
+        return traceparent.isEmpty() ? ledger : ledger.traced(traceparent);
     }
 
     /** Queries the replicas of every shard for their status. Blocks. */
