@@ -6,7 +6,7 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call tells its worker besides the body and the {@code traceparent}. Each text may be empty.
+ * What a call gives its worker besides the body and the {@code traceparent}. Each text may be empty.
  *
  * @param principal for whom the calling agent makes the call. A callee that cannot learn this does not get the call,
  *     because its worker would grant the agent's own permissions

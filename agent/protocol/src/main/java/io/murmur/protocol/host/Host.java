@@ -58,7 +58,7 @@ public interface Host {
     /** Drops the stored values that neither a replicated entry nor the host itself needs. */
     default void evict(Predicate<Hash> referenced) {}
 
-    /** Returns what the next request or response tells a peer's host: at most 12 KiB. It must not call the agent. */
+    /** Returns what the next request or response sends a peer's host: at most 12 KiB. It must not call the agent. */
     default Bytes callNote(long peer) {
         return Bytes.NONE;
     }

@@ -152,7 +152,7 @@ final class GatewayLink implements AutoCloseable {
         }
     }
 
-    /** Tells the gateway that another has admitted the job. */
+    /** Notifies the gateway that another has admitted the job. */
     void ready() {
         response = Verdict.READY;
         try {

@@ -72,7 +72,7 @@ public final class ConnectedJobs implements LoginHandler.Logins {
         all().stream().filter(job -> ids.contains(job.token())).forEach(job -> job.stop(reason));
     }
 
-    /** Applies a stance, and tells the jobs at once if it is news. */
+    /** Applies a stance, and notifies the jobs at once if it has changed. */
     void follow(Stance next) {
         boolean changed = !next.reason().equals(stance.reason());
         stance = next;
