@@ -21,7 +21,10 @@ public record HostPort(String host, int port) {
     private static final Pattern LINK_LOCAL = Pattern.compile("fe[89ab][0-9a-f]:.*", Pattern.CASE_INSENSITIVE);
 
     public HostPort {
-        if (host.isEmpty() || port < 0 || port > PORT_MAX) {
+        if (host.isEmpty()
+                || host.chars().anyMatch(c -> c <= ' ' || c == '[' || c == ']')
+                || port < 0
+                || port > PORT_MAX) {
             throw new IllegalArgumentException("not host:port: " + host + ":" + port);
         }
     }

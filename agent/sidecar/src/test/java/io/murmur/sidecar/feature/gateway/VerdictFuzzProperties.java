@@ -37,6 +37,7 @@ class VerdictFuzzProperties extends FuzzTarget {
         assertEquals(head.part(2, head.length() - 3), Bytes.of(input).part(2, head.length() - 3));
         assertEquals(
                 Byte.toUnsignedInt(input[head.length() - 1]), verdict.gateways().size());
+        verdict.gateways().forEach(address -> assertEquals(address, HostPort.parse(address.toString())));
     }
 
     @Example
