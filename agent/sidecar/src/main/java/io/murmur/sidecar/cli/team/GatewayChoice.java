@@ -131,7 +131,7 @@ final class GatewayChoice implements AutoCloseable {
                         + TimeUnit.MILLISECONDS.toNanos(
                                 ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis));
             }
-            awaitNews(stays ? Verdict.INTERVAL.toMillis() / 2 : POLL_MILLIS);
+            awaitNews(stays && link != null ? link.untilSilentMillis() + 1 : POLL_MILLIS);
         }
     }
 

@@ -179,7 +179,11 @@ final class GatewayLink implements AutoCloseable {
     }
 
     boolean isSilent() {
-        return System.nanoTime() - heardNanos > Verdict.SILENCE.toNanos();
+        return untilSilentMillis() <= 0;
+    }
+
+    long untilSilentMillis() {
+        return Verdict.SILENCE.minusNanos(System.nanoTime() - heardNanos).toMillis();
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class ChildProcess {
     private final CountDownLatch exited = new CountDownLatch(1);
     private final AtomicInteger stopSignal = new AtomicInteger();
     private volatile int exitCode = 255;
+    private volatile Runnable onChange = () -> {};
 
     static {
         // An ignored SIGCHLD is inherited from the parent, and would make the kernel discard the children's exit codes.
@@ -126,9 +127,11 @@ public final class ChildProcess {
                     break;
                 }
                 stopSignal.set(detail);
+                onChange.run();
             }
         } finally {
             exited.countDown();
+            onChange.run();
         }
         while (Libc.call("waitpid", -pid, 0, 0).asInt() > 0) {
             // the group's remaining orphans
@@ -143,6 +146,11 @@ public final class ChildProcess {
         }
         return changed == pid
                 || Libc.call("waitpid", pid, result.address(), WUNTRACED).asInt() == pid;
+    }
+
+    /** Runs a task, on another thread, whenever the child stops or exits from now on. */
+    void onChange(Runnable task) {
+        onChange = task;
     }
 
     public ProcessGroup group() {

@@ -32,6 +32,11 @@ public final class CommandSupervisor {
         default boolean hasExpired(long nowNanos) {
             return false;
         }
+
+        /** Returns how often to ask these while the command runs, which also bounds the delay of SIGQUIT. */
+        default Duration pollInterval() {
+            return POLL_INTERVAL;
+        }
     }
 
     private final ChildProcess child;
@@ -61,6 +66,7 @@ public final class CommandSupervisor {
     /** Returns when no process is left, or when the lease has expired although some could not be killed. */
     public void run(SignalQueue signals) throws InterruptedException {
         updateWatchdog();
+        child.onChange(signals::wake);
         try (var _ = DeathSignal.to(group);
                 JobControl job = new JobControl(child)) {
             while (!child.hasExited() || group.isAlive()) {
@@ -73,7 +79,8 @@ public final class CommandSupervisor {
                 if (resume) {
                     group.signal(PosixSignal.CONT);
                 }
-                signals.poll(POLL_INTERVAL).ifPresent(signal -> forward(signal, job));
+                signals.poll(terminating ? POLL_INTERVAL : lease.pollInterval())
+                        .ifPresent(signal -> forward(signal, job));
                 updateWatchdog();
             }
         } finally {

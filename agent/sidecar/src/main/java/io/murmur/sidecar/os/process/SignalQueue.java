@@ -3,6 +3,7 @@ package io.murmur.sidecar.os.process;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -33,7 +34,7 @@ public final class SignalQueue implements AutoCloseable {
     private static final List<SignalQueue> OPEN = new ArrayList<>();
     private static final List<Runnable> RESTORE = new ArrayList<>();
 
-    private final BlockingQueue<PosixSignal> received = new ArrayBlockingQueue<>(64);
+    private final BlockingQueue<Optional<PosixSignal>> received = new ArrayBlockingQueue<>(64);
 
     private SignalQueue() {}
 
@@ -48,7 +49,7 @@ public final class SignalQueue implements AutoCloseable {
     }
 
     private static synchronized void publish(PosixSignal signal) {
-        OPEN.forEach(queue -> queue.received.offer(signal));
+        OPEN.forEach(queue -> queue.received.offer(Optional.of(signal)));
     }
 
     /**
@@ -59,7 +60,12 @@ public final class SignalQueue implements AutoCloseable {
         if (PosixSignal.QUIT.handleWith(QUIT_HANDLER) == PosixSignal.IGNORE) {
             publish(PosixSignal.QUIT);
         }
-        return Optional.ofNullable(received.poll(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        return Objects.requireNonNullElse(received.poll(timeout.toNanos(), TimeUnit.NANOSECONDS), Optional.empty());
+    }
+
+    /** Makes a {@link #poll} return at once. */
+    void wake() {
+        var _ = received.offer(Optional.empty());
     }
 
     @Override
