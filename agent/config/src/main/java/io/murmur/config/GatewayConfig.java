@@ -8,7 +8,7 @@ package io.murmur.config;
  */
 public record GatewayConfig(
         boolean enabled, String advertise, @Live int requests) implements Config.Section {
-    static final GatewayConfig DEFAULT = new GatewayConfig(true, "", 2_000);
+    static final GatewayConfig DEFAULT = new GatewayConfig(true, "", 1_000);
 
     public GatewayConfig {
         if (!advertise.isEmpty()) {
