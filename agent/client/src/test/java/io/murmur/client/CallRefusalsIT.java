@@ -121,6 +121,21 @@ class CallRefusalsIT {
     }
 
     @Test
+    void aCallIsRetriedWhileItsJobHasNoGateway() throws Exception {
+        FutureTask<String> retried = call(client, "again");
+        try (Socket refused = server.accept()) {
+            String problem = "{\"type\":\"urn:murmur:problem:no-gateway\",\"status\":503}";
+            refused.getOutputStream()
+                    .write(("HTTP/1.1 503 \r\nContent-Length: " + problem.length() + "\r\n\r\n" + problem)
+                            .getBytes(UTF_8));
+            try (Channel channel = new Channel()) {
+                channel.echo(channel.read());
+                assertEquals("again", retried.get());
+            }
+        }
+    }
+
+    @Test
     void aCallAtItsTeamsLimitIsRetriedUnlessRetriesAreOff() throws Exception {
         FutureTask<String> retried = call(client, "again");
         try (Channel channel = new Channel()) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
@@ -21,6 +22,7 @@ import io.murmur.sidecar.cli.team.Tunnel;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.call.FrameClient;
 import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.os.process.Account;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Launched;
@@ -34,11 +36,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -78,6 +82,31 @@ class TunnelIT {
             swarm.run("jobs", "stop", "--team", "a").expect(0);
             assertEquals(143, job.awaitExit());
             assertTrue(job.log().contains("murmur: the job was ended: an operator has stopped its team"), job.log());
+        }
+    }
+
+    @Test
+    void anotherUserNeedsToBeNamed() throws Exception {
+        assumeTrue(Account.ownUser() == 0, "only root can act as another user");
+        Program.onThePath("curl");
+        String token = swarm.invite("a");
+        for (String users : List.of("", "1, 65534")) {
+            Tunnel job = swarm.tunnel(token, "one", Map.of("MURMUR_API_USERS", users));
+            Eventually.until(() -> job.gateway() != null);
+            String url = "http://127.0.0.1:" + job.address().getPort() + "/v1/access";
+            Process curl = new ProcessBuilder(
+                            "setpriv",
+                            "--reuid=65534",
+                            "--regid=65534",
+                            "--clear-groups",
+                            "curl",
+                            "-s",
+                            "--noproxy",
+                            "*",
+                            url)
+                    .start();
+            String response = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertTrue(response.contains(users.isEmpty() ? "may not use" : "\"team\":\"a\""), response);
         }
     }
 
@@ -177,12 +206,21 @@ class TunnelIT {
                     frames.send(FrameClient.CALL, id, calls, "service=none&timeout=1ms");
                 }
             });
-            for (int i = 0; i < 4; i++) {
-                var _ = inBackground(() -> api(flood).put("/v1/entries/k", calls));
+            // One request at a time would only be delayed. Each of these counts for a sixth of a second.
+            Requests api = api(flood);
+            CompletableFuture<HttpResponse<String>> refused = new CompletableFuture<>();
+            for (int i = 0; i < 8; i++) {
+                var _ = inBackground(() -> {
+                    while (!refused.isDone()) {
+                        HttpResponse<String> response = api.put("/v1/entries/k", "x".repeat(100_000));
+                        if (response.body().contains("team-limit")) {
+                            refused.complete(response);
+                        }
+                    }
+                    return refused;
+                });
             }
-            String detail = assertKind(
-                    "team-limit",
-                    Eventually.read(() -> api(flood).get("/v1/version"), response -> response.statusCode() != 200));
+            String detail = assertKind("team-limit", refused.get());
             assertEquals("the team a makes more than 100 requests a second at this agent (gateway.requests)", detail);
             assertEquals("v", field(api(other).put("/v1/entries/k", "v"), "value"));
         }
