@@ -5457,6 +5457,10 @@ paths:
                   description: The call should stop. It counts against `concurrency` until it has a response.
                   data:
                     $ref: "#/components/schemas/CancelledCall"
+                - event: move
+                  description: "The worker's job moves to another gateway, and this stream ends after its calls. See the frame `move`."
+                  data:
+                    $ref: "#/components/schemas/Worker"
         "429":
           $ref: "#/components/responses/Problem"
           description: "`services`: Too many services. `watchers`: Too many watches."

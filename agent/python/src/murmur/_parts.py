@@ -1,9 +1,13 @@
-"""Sends a worker's parts as frames on one connection. A request for each would take most of the worker's CPU."""
+"""Sends a worker's parts as frames on one connection. A request for each would take most of the worker's CPU.
+
+The connection also finishes the calls of a worker whose job moves, because requests then reach the next gateway.
+"""
 
 import asyncio
 import contextlib
 import contextvars
 import struct
+from collections.abc import Callable
 from typing import Any
 
 from ._async.connection import AsyncConnection
@@ -11,7 +15,7 @@ from .calls import Call
 from .errors import CallFailed
 
 _HEAD = struct.Struct(">IBQB")
-_PART, _CREDIT, _SYNC = 6, 7, 9
+_CANCEL, _RESPONSE, _FAILURE, _PART, _CREDIT, _SYNC, _MOVE = 2, 3, 4, 6, 7, 9, 10
 _WINDOW, _PART_COST, _FRAGMENT = 16_384, 64, 8_192
 
 
@@ -21,12 +25,21 @@ class PartChannel:
     def __init__(self, connection: AsyncConnection) -> None:
         self.senders: dict[int, PartSender] = {}
         self.failure = ""
+        self._on_cancel: Callable[[int], object] = lambda _: None
         self._frames = asyncio.Queue[bytes]()
         self.task = asyncio.create_task(self._run(connection), context=contextvars.Context())
 
-    def send(self, kind: int, id: int, body: bytes = b"", continues: bool = False) -> None:
-        body = b"\0\x09continues" + body if continues else body
-        self._frames.put_nowait(_HEAD.pack(_HEAD.size - 4 + len(body), kind, id, continues) + body)
+    def send(self, kind: int, id: int, body: bytes = b"", text: bytes = b"") -> None:
+        body = len(text).to_bytes(2) + text + body if text else body
+        self._frames.put_nowait(_HEAD.pack(_HEAD.size - 4 + len(body), kind, id, bool(text)) + body)
+
+    def take_over(self, worker: int, on_cancel: Callable[[int], object]) -> None:
+        """Continues a worker's calls. The agent ends the worker's stream now, and this channel after the calls."""
+        self._on_cancel = on_cancel
+        self.send(_MOVE, worker)
+
+    def respond(self, id: int, body: bytes, outcome: str) -> None:
+        self.send(_RESPONSE if outcome == "ok" else _FAILURE, id, body, b"declined" if outcome == "declined" else b"")
 
     async def _run(self, connection: AsyncConnection) -> None:
         try:
@@ -36,6 +49,8 @@ class PartChannel:
                     tasks.create_task(direction(response.extensions["network_stream"]))
         except* Exception as errors:
             self.failure = f"the worker cannot send parts: {str(errors.exceptions[0]) or 'its connection was lost'}"
+        finally:
+            self.failure = self.failure or "the worker has lost its agent"
 
     async def _write(self, socket: Any) -> None:
         while True:
@@ -50,6 +65,8 @@ class PartChannel:
                 (_, kind, id, _), text, data = _HEAD.unpack_from(data), data[_HEAD.size + 2 : end], data[end:]
                 if kind in (_CREDIT, _SYNC) and (sender := self.senders.get(id)):
                     sender.receive(kind, text)
+                elif kind == _CANCEL:
+                    self._on_cancel(id)
         raise ConnectionError
 
 
@@ -67,7 +84,7 @@ class PartSender:
 
     async def _send_fragment(self, body: bytes, continues: bool) -> None:
         self._check()
-        self._channel.send(_PART, self._id, body, continues)
+        self._channel.send(_PART, self._id, body, b"continues" if continues else b"")
         self._unsent += _PART_COST + len(body)
         await asyncio.sleep(0)  # lets it go out, even if the generator never awaits
         while self._unsent >= _WINDOW:

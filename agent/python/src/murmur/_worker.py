@@ -90,11 +90,21 @@ class _Serving(AsyncFeed[None]):
         # A function can outlast the stream that delivered its call, and the agent then no longer counts it.
         self._places = asyncio.Semaphore(max(concurrency, 1))
         self._calls: dict[str, tuple[Call, asyncio.Task[_Response]]] = {}
+        # The calls that finish at a gateway that the worker's job has left, and the channel that leads there.
+        self._moved: dict[str, PartChannel] = {}
         self._responding: set[asyncio.Task[None]] = set()
         self._watch = AsyncWatch(connection, self)
 
     async def run(self, on_started: Callable[[], object]) -> None:
         background.set(True)
+        try:
+            await self._follow(on_started)
+            await asyncio.gather(*self._responding)
+        finally:
+            for channel in self._moved.values():
+                channel.task.cancel()
+
+    async def _follow(self, on_started: Callable[[], object]) -> None:
         drain = None
         try:
             async with self._watch:
@@ -112,9 +122,6 @@ class _Serving(AsyncFeed[None]):
             self.disconnected()
             if drain:
                 drain.cancel()
-            if self._parts:
-                self._parts.task.cancel()
-        await asyncio.gather(*self._responding)
 
     def _part_channel(self) -> PartChannel:
         if not self._parts or self._parts.failure:
@@ -141,11 +148,39 @@ class _Serving(AsyncFeed[None]):
         elif event.name == "call":
             id, call = event.data["id"], Call._read(event.data, self._clock.delay(event.data.get("clockMillis")))
             self._calls[id] = call, (work := asyncio.create_task(self._work(id, call)))
-            self._responding.add(task := asyncio.create_task(self._respond(id, work)))
-            task.add_done_callback(self._responding.discard)
-        elif event.name == "cancel" and event.data["id"] in self._calls:
-            _cancel(*self._calls[event.data["id"]])
+            self._keep(asyncio.create_task(self._respond(id, work)))
+        elif event.name == "cancel":
+            self._cancel(event.data["id"])
+        elif event.name == "move":
+            self._move(int(event.data["id"], 16))
         return ()
+
+    def _keep(self, task: asyncio.Task[None]) -> None:
+        self._responding.add(task)
+        task.add_done_callback(self._responding.discard)
+
+    def _cancel(self, id: str) -> None:
+        if id in self._calls:
+            _cancel(*self._calls[id])
+
+    def _move(self, worker: int) -> None:
+        """Finishes the running calls on a channel, so that the stream can reconnect to the job's next gateway."""
+        channel, self._parts = self._part_channel(), None
+        ids = self._calls.keys() - self._moved.keys()
+        self._moved |= dict.fromkeys(ids, channel)
+        channel.take_over(worker, lambda id: self._cancel(f"{id:016x}"))
+
+        def end(_: object) -> None:
+            for id in ids:
+                self._abandon(id)
+                del self._moved[id]
+
+        channel.task.add_done_callback(end)
+        self._keep(channel.task)
+
+    def _abandon(self, id: str) -> None:
+        self._cancel(id)
+        self._calls.pop(id, None)
 
     def recover(self, error: MurmurError) -> bool:
         again = not self.stopping.is_set() and super().recover(error)
@@ -156,13 +191,16 @@ class _Serving(AsyncFeed[None]):
     def disconnected(self) -> Sequence[None]:
         """The agent has ended the calls of a lost stream."""
         self._id = None
-        while self._calls:
-            _cancel(*self._calls.popitem()[1])
+        for id in self._calls.keys() - self._moved.keys():
+            self._abandon(id)
+        if self._parts:  # the next stream may lead to another agent
+            self._parts.task.cancel()
+            self._parts = None
         return ()
 
     async def _work(self, id: str, call: Call) -> _Response:
         background.set(False)
-        run = _Run(self._part_channel, self._function, id, call)
+        run = _Run(lambda: self._moved.get(id) or self._part_channel(), self._function, id, call)
         try:
             async with self._places:
                 with call.trace():
@@ -179,7 +217,7 @@ class _Serving(AsyncFeed[None]):
         """Only a response frees the call's place at the agent, so it is repeated for as long as the stream lasts."""
         await asyncio.wait([work])
         body, outcome = _failure("the worker cancelled it") if work.cancelled() or work.exception() else work.result()
-        while id in self._calls:
+        while id in self._calls and id not in self._moved:
             failed = outcome != "ok"
             flags = query(failed=outcome == "failed", declined=outcome == "declined")
             try:
@@ -195,6 +233,8 @@ class _Serving(AsyncFeed[None]):
                 if failed and not body:
                     break
                 body, outcome = _failure("" if failed else f"the worker's agent refused the response: {error}")
+        if channel := self._moved.get(id):  # also after a request, which may have reached the next gateway
+            channel.respond(int(id, 16), body, outcome)
         self._calls.pop(id, None)
 
 

@@ -34,6 +34,7 @@ final class CallChannel implements AutoCloseable {
     static final int PART = 6;
     static final int CREDIT = 7;
     static final int STREAM = 8;
+    static final int MOVE = 10;
 
     /** A sender stops once its parts without credit cost this much. */
     static final int WINDOW = 16_384;

@@ -15,10 +15,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,10 @@ public final class CallWorker implements AutoCloseable {
     private final Semaphore places;
 
     private final Map<Long, Running> running = new ConcurrentHashMap<>();
+    /** The channels that only finish their calls, because the worker's job has moved to another gateway. */
+    private final Set<CallChannel> moved = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger threads = new AtomicInteger();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile CallChannel attached;
@@ -97,19 +103,29 @@ public final class CallWorker implements AutoCloseable {
         this.handler = handler;
         this.places = new Semaphore(concurrency);
         this.attached = agent.retrying(AgentRequests.TIMEOUT, () -> CallChannel.open(agent, path));
-        Thread.ofPlatform().daemon().name("murmur-worker").start(this::run);
+        start(true);
     }
 
-    private void run() {
+    private void start(boolean isAttached) {
+        threads.incrementAndGet();
+        Thread.ofPlatform().daemon().name("murmur-worker").start(() -> run(isAttached));
+    }
+
+    private void run(boolean isAttached) {
         try {
-            do {
-                receive(attached);
-            } while (reattach());
+            boolean serves = isAttached || reattach();
+            while (serves) {
+                CallChannel channel = attached;
+                receive(channel);
+                serves = !moved.remove(channel) && reattach();
+            }
         } catch (MurmurException e) {
             LOG.log(Level.ERROR, "stopped serving calls", e);
             failure = e;
         } finally {
-            stopped.countDown();
+            if (threads.decrementAndGet() == 0) {
+                stopped.countDown();
+            }
         }
     }
 
@@ -128,10 +144,15 @@ public final class CallWorker implements AutoCloseable {
                     call.credit.release(Integer.parseInt(frame.texts().get(0)));
                 } else if (frame.kind() == CallChannel.CANCEL && call != null) {
                     call.cancel();
+                } else if (frame.kind() == CallChannel.MOVE && moved.add(channel)) {
+                    start(false);
                 }
             }
         } catch (IOException e) {
-            running.values().forEach(Running::cancel); // their responses can no longer be delivered
+            // Their responses can no longer be delivered.
+            running.values().stream()
+                    .filter(call -> call.channel.equals(channel))
+                    .forEach(Running::cancel);
         }
     }
 
@@ -242,12 +263,16 @@ public final class CallWorker implements AutoCloseable {
                 awaitStop();
             } finally {
                 attached.close();
+                moved.forEach(CallChannel::close);
             }
         }
     }
 
     private void drain() {
         CallChannel current = attached;
+        if (moved.contains(current)) {
+            return;
+        }
         try {
             agent.with(new Retries(0))
                     .send(Request.delete("workers", HexFormat.of().toHexDigits(current.ready.id())));

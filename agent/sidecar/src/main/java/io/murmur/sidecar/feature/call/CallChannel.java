@@ -42,6 +42,7 @@ final class CallChannel implements ApiResponse.Stream {
     private static final int CREDIT = 7;
     private static final int STREAM = 8;
     private static final int SYNC = 9;
+    private static final int MOVE = 10;
     private static final int AUDITED_MAX = 256;
 
     /** What a frame counts against its team's requests. A call counts one more. */
@@ -54,7 +55,7 @@ final class CallChannel implements ApiResponse.Stream {
     private final OpenCalls calls;
     private final Workers workers;
     private final FeatureSignals signals;
-    private final @Nullable Attachment attachment;
+    private @Nullable Attachment attachment;
     private final long heartbeatNanos;
     private final Map<Long, CallProgress> open = new ConcurrentHashMap<>();
 
@@ -82,12 +83,13 @@ final class CallChannel implements ApiResponse.Stream {
     @Override
     public ChangeStream start(Channel channel) {
         FrameChannel frames = new FrameChannel(channel);
-        frames.start(frame -> receive(frames, frame));
+        frames.start(frame -> receive(frames, channel, frame));
         long worker = attachment == null ? 0 : attachment.id();
         Runnable ready = () -> frames.send(new Frame(READY, worker, Long.toString(WorkerStream.clockMillis())));
         if (attachment == null) {
             ready.run();
         } else {
+            attachment.framed = true;
             attachment.start(new Frames(frames, channel), ready);
         }
         var heartbeat =
@@ -111,14 +113,14 @@ final class CallChannel implements ApiResponse.Stream {
     public void retire(Channel channel) {
         retired = true;
         if (attachment != null) {
-            var _ = channel.close();
+            attachment.move();
         } else if (channel.isOpen()) {
             Runnable check = open.isEmpty() ? new FrameChannel(channel)::end : () -> retire(channel);
             var _ = channel.eventLoop().schedule(check, RETIRE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void receive(FrameChannel frames, Frame frame) {
+    private void receive(FrameChannel frames, Channel channel, Frame frame) {
         Pace pace = upgrade.pace();
         if (pace != null) {
             frames.delay(pace.charge(FRAME_COST + frame.body().length() / Pace.REQUEST_BYTES));
@@ -129,6 +131,8 @@ final class CallChannel implements ApiResponse.Stream {
             Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.result.cancel(false));
         } else if (frame.kind() == SYNC) {
             frames.send(new Frame(SYNC, frame.id()));
+        } else if (frame.kind() == MOVE && attachment == null) {
+            takeOver(frame.id(), new Frames(frames, channel));
         } else if (frame.kind() == CREDIT) {
             int cost = Integer.parseInt(frame.text(0));
             Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.consume(cost));
@@ -141,13 +145,21 @@ final class CallChannel implements ApiResponse.Stream {
                     cost -> frames.send(new Frame(CREDIT, id, Integer.toString(cost))));
         } else if ((frame.kind() == RESPONSE || frame.kind() == FAILURE)
                 && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {
+            CallOutcome failure = frame.texts().contains("declined") ? CallOutcome.BUSY : CallOutcome.FAILED;
             var _ = workers.respond(
-                    upgrade.caller(),
-                    frame.id(),
-                    frame.kind() == RESPONSE ? CallOutcome.OK : CallOutcome.FAILED,
-                    frame.body());
+                    upgrade.caller(), frame.id(), frame.kind() == RESPONSE ? CallOutcome.OK : failure, frame.body());
         } else {
             frames.end();
+        }
+    }
+
+    /** Continues the calls of a worker's stream of events, whose responses would go to its job's next gateway. */
+    private void takeOver(long worker, Frames frames) {
+        Attachment moving = workers.find(worker);
+        if (moving != null && moving.isOpenTo(upgrade.caller()) && moving.continueOn(frames)) {
+            attachment = moving;
+        } else {
+            frames.drained();
         }
     }
 
@@ -222,6 +234,11 @@ final class CallChannel implements ApiResponse.Stream {
         @Override
         public void cancel(long call) {
             frames.send(new Frame(CANCEL, call));
+        }
+
+        @Override
+        public void move() {
+            frames.send(new Frame(MOVE, 0));
         }
 
         @Override

@@ -150,7 +150,11 @@ public final class CallRoutes implements Feature {
                                 new Route.Event(
                                         "cancel",
                                         "The call should stop. It counts against `concurrency` until it has a response.",
-                                        CancelledCallDocument.class))
+                                        CancelledCallDocument.class),
+                                new Route.Event(
+                                        "move",
+                                        "The worker's job moves to another gateway, and this stream ends after its calls. See the frame `move`.",
+                                        WorkerDocument.class))
                         .problems(WATCHERS, SERVICES),
                 Route.post("/v1/call-responses/{id}", this::respond)
                         .summary("Responds to a received call. The body is the response, up to 1 MiB.")

@@ -10,6 +10,9 @@ public interface Worker {
     /** Asks it to stop a call. The call counts against its concurrency until it responds. */
     void cancel(long call);
 
+    /** Asks a busy worker of a job to attach at the job's next gateway too. */
+    default void move() {}
+
     /** Notifies a draining worker that its last call has a response. */
     void drained();
 }

@@ -24,7 +24,7 @@ record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiRe
     @Override
     public ChangeStream start(Channel channel) {
         EventStream stream = new EventStream(channel);
-        attachment.start(new Events(stream));
+        attachment.start(new Events(stream, attachment.id()));
         stream.start(heartbeatNanos, this::discard);
         stream.send("ready", new WorkerDocument(Encodings.hex(attachment.id()), clockMillis()));
         stream.flush();
@@ -33,10 +33,12 @@ record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiRe
 
     @Override
     public void discard() {
-        attachment.close(DISCONNECTED);
+        if (!attachment.framed) { // otherwise a channel has taken over
+            attachment.close(DISCONNECTED);
+        }
     }
 
-    private record Events(EventStream stream) implements Worker {
+    private record Events(EventStream stream, long id) implements Worker {
         @Override
         public boolean offer(Received call) {
             boolean reads = !UnreadOutput.isBehind(stream.channel());
@@ -50,6 +52,11 @@ record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiRe
         @Override
         public void cancel(long call) {
             send("cancel", () -> new CancelledCallDocument(Encodings.hex(call)));
+        }
+
+        @Override
+        public void move() {
+            send("move", () -> new WorkerDocument(Encodings.hex(id), clockMillis()));
         }
 
         @Override

@@ -80,6 +80,10 @@ public final class Workers implements Observer {
         private @Nullable Worker worker;
 
         private volatile boolean draining;
+        private boolean moving;
+
+        /** Whether it responds on the connection that delivers its calls, and so needs no new one. */
+        volatile boolean framed;
 
         /** The name of the token that attached it; empty if there is none. */
         volatile String tokenName = "";
@@ -126,6 +130,36 @@ public final class Workers implements Observer {
                 notifyIfDrained();
             }
             instance.close();
+        }
+
+        /** Drains it, and asks it to attach at its job's next gateway meanwhile. */
+        void move() {
+            synchronized (Workers.this) {
+                if (moving) {
+                    return;
+                }
+                moving = true;
+                draining = true;
+                if (worker != null && !calls.isEmpty()) {
+                    worker.move();
+                }
+            }
+            drain();
+        }
+
+        /** Continues the calls of a worker that was asked to move on another connection. Returns false for any other. */
+        boolean continueOn(Worker channel) {
+            synchronized (Workers.this) {
+                if (!moving || framed || worker == null) {
+                    return false;
+                }
+                Worker stream = worker;
+                framed = true;
+                worker = channel;
+                stream.drained();
+                notifyIfDrained();
+                return true;
+            }
         }
 
         private void notifyIfDrained() {
@@ -410,14 +444,14 @@ public final class Workers implements Observer {
         attachments().forEach(each -> each.instance.close());
     }
 
-    /** Gives a job's workers no more calls, and returns whether they have finished the others. */
-    public boolean drain(Caller job) {
+    /** Gives a job's workers no more calls, and returns whether they can finish the others without new connections. */
+    public boolean move(Caller job) {
         List<Attachment> own = attachments().stream()
                 .filter(each -> each.tokenName.equals(job.name()))
                 .toList();
-        own.stream().filter(each -> !each.draining).forEach(Attachment::drain);
+        own.forEach(Attachment::move);
         synchronized (this) {
-            return own.stream().allMatch(each -> each.calls.isEmpty());
+            return own.stream().allMatch(each -> each.framed || each.calls.isEmpty());
         }
     }
 

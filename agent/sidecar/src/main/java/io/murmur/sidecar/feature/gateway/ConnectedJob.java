@@ -48,9 +48,9 @@ public final class ConnectedJob implements RemoteJob {
 
     private enum Stage {
         HERE,
-        /** Another gateway has admitted it, but its workers must respond to their calls here. */
+        /** Another gateway has admitted it, but a worker still needs new connections here to respond to its calls. */
         MOVING,
-        /** Only its last requests are still here. */
+        /** Only its last requests and calls are still here. */
         GONE
     }
 
@@ -168,7 +168,7 @@ public final class ConnectedJob implements RemoteJob {
     }
 
     private void goOnceIdle(Stance stance, long endNanos) {
-        if (control.isActive() && (workers.drain(caller) || System.nanoTime() - endNanos > 0)) {
+        if (control.isActive() && (workers.move(caller) || System.nanoTime() - endNanos > 0)) {
             stage = Stage.GONE;
             write(stance);
             connections.forEach(GatewayServer::retire);

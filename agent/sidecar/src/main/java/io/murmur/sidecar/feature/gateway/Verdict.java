@@ -37,7 +37,7 @@ public record Verdict(Kind kind, String reason, Bytes ticket, List<HostPort> gat
         DOUBT,
         /** It is admitted, but should look for another gateway. */
         MOVE,
-        /** Its workers are idle, so it may now use that other gateway. Running requests finish here. */
+        /** It may now use that other gateway. Running requests and calls finish here. */
         GO,
         /** It is refused, here and for now. */
         LATER,

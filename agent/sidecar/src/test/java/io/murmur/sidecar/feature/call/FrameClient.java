@@ -31,6 +31,7 @@ public final class FrameClient implements AutoCloseable {
     public static final int PART = 6;
     public static final int CREDIT = 7;
     public static final int STREAM = 8;
+    public static final int MOVE = 10;
 
     private final DataInputStream in;
     private final OutputStream out;

@@ -69,6 +69,7 @@ class TeamFailoverIT {
             HostPort before = worker.gateway();
             var left = inBackground(() -> leaving.leave());
 
+            calls.next("move", WorkerDocument.class); // which this worker does not follow
             Eventually.until(() -> caller.gateway() != null && !caller.gateway().equals(before));
             assertEquals(200, api(caller).put("/v1/entries/k", "v").statusCode());
             assertEquals(before, worker.gateway());

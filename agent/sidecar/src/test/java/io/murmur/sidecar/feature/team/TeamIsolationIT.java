@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -331,7 +332,7 @@ class TeamIsolationIT {
         try (Events worker = api(victim).events("/v1/calls/job", null);
                 Events llm = swarm.operator().events("/v1/calls/llm", null);
                 FrameClient frames = FrameClient.open(intruder.address(), "")) {
-            worker.next("ready", WorkerDocument.class);
+            String workerId = worker.next("ready", WorkerDocument.class).id();
             llm.next("ready", WorkerDocument.class);
             var call = inBackground(() -> api(victim).post("/v1/calls?service=job&wait=true", ""));
             IncomingCallDocument own = worker.next("call", IncomingCallDocument.class);
@@ -361,6 +362,8 @@ class TeamIsolationIT {
             assertEquals(List.of("a-elements/eve", "a-elements/eve"), List.of(shared.caller(), shared.callerName()));
             assertKind("call-ended", api(intruder).post("/v1/call-responses/" + shared.id(), "wrong"));
             assertKind("role", api(intruder).get("/v1/calls/llm"));
+            frames.send(FrameClient.MOVE, HexFormat.fromHexDigitsToLong(workerId), "");
+            assertThrows(IOException.class, () -> frames.next(FrameClient.CANCEL));
             api(victim).post("/v1/call-responses/" + own.id(), "right");
             assertEquals("right", call.get().body());
         }

@@ -1,0 +1,108 @@
+"""A worker in a team's job, whose gateway stops."""
+
+import contextlib
+import os
+import re
+import socket
+import subprocess
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import httpx
+import pytest
+
+import murmur
+from support import TIMEOUT, eventually, launcher, stopping
+
+
+def free_ports() -> int:
+    """Returns the first of three: for gossip, the API and the ledger."""
+    while True:
+        with contextlib.ExitStack() as stack, contextlib.suppress(OSError, OverflowError):
+            port: int = stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
+            for other in port + 1, port + 2:
+                stack.enter_context(socket.create_server(("127.0.0.1", other)))
+            return port
+
+
+class Servers(contextlib.ExitStack):
+    """Agents with a ledger, which are therefore gateways."""
+
+    def __init__(self, folder: Path) -> None:
+        super().__init__()
+        self._folder = folder
+        self._env = os.environ | {"MURMUR_API_DRAIN": "1m"}
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.apis: dict[str, str] = {}
+
+    def add(self, name: str, *words: str) -> None:
+        port = free_ports()
+        where = [f"--name={name}", f"--dir={name}", f"--bind=127.0.0.1:{port}", f"--api=127.0.0.1:{port + 1}"]
+        process = subprocess.Popen([*launcher(), *words, *where, "--ledger"], cwd=self._folder, env=self._env)
+        self.processes[name] = self.enter_context(stopping(process))
+        self.callback(process.kill)
+        self.apis[name] = f"http://127.0.0.1:{port + 1}"
+        with murmur.Client(self.apis[name], timeout=TIMEOUT) as client:
+            eventually(lambda: client.health().ready)
+
+    def invite(self, *options: str) -> str:
+        command = [*launcher(), "invite", "--api", f"unix:{self._folder}/ada/data/api.sock", *options]
+        return str(re.findall(r"murmur-join2-[\w-]+", subprocess.check_output(command, text=True))[0])
+
+    def jobs(self) -> httpx.Response:
+        return httpx.get(self.apis["ada"] + "/v1/jobs", timeout=TIMEOUT, trust_env=False)
+
+    def job(self, token: str, name: str) -> murmur.Client:
+        command = [*launcher(), "join", token, "--name", name, "--", "sh", "-c", "echo $MURMUR_API; exec sleep 600"]
+        process = self.enter_context(stopping(subprocess.Popen(command, stdout=subprocess.PIPE, text=True)))
+        assert process.stdout
+        return self.enter_context(murmur.Client(process.stdout.readline().strip(), timeout=TIMEOUT))
+
+
+def test_a_worker_takes_calls_at_its_next_gateway_while_it_finishes_others(tmp_path: Path) -> None:
+    started, finish, cancelled = threading.Semaphore(0), threading.Event(), threading.Event()
+
+    def work(call: murmur.Call) -> Iterator[str]:
+        if call.text != "declined":
+            yield "first"
+        if call.text != "short":
+            started.release()
+            if call.text == "cancelled":
+                eventually(lambda: call.cancelled)
+                cancelled.set()
+            assert finish.wait(TIMEOUT)
+        if call.text == "declined":
+            raise murmur.DeclineCall("not now")
+        yield "last"
+
+    with Servers(tmp_path) as servers, ThreadPoolExecutor() as pool:
+        servers.add("ada", "init")
+        for name in "ben", "cleo":
+            servers.add(name, "join", servers.invite())
+        job = servers.job(servers.invite("--team", "a"), "worker")
+        eventually(lambda: len(servers.jobs().json()["gateways"]) == 3)
+        gateway = servers.jobs().json()["jobs"][0]["gateway"]
+        elsewhere = next(api for name, api in servers.apis.items() if name != gateway)
+        calls = servers.enter_context(murmur.Client(elsewhere, timeout=TIMEOUT)).calls
+        with job.calls.serve("work", concurrency=4)(work):
+            long, dropped = (
+                calls.stream("a--work", each, wait=True, timeout=TIMEOUT) for each in ("long", "cancelled")
+            )
+            assert (next(long).text, next(dropped).text) == ("first", "first")
+            declined = pool.submit(calls.call, "a--work", "declined", timeout=TIMEOUT)
+            assert all(started.acquire(timeout=TIMEOUT) for _ in range(3))
+
+            servers.processes[gateway].terminate()
+
+            eventually(lambda: calls.call("a--work", "short", wait=True).agent_name != gateway)
+            assert [part.text for part in calls.stream("a--work", "short", wait=True)] == ["first", "last"]
+            dropped.close()
+            assert cancelled.wait(TIMEOUT)
+            finish.set()
+            assert [part.text for part in long] == ["last"]
+            with pytest.raises(murmur.MurmurError, match="not now") as refusal:
+                declined.result()
+            assert refusal.value.kind == "callee-busy"
+            assert servers.processes[gateway].wait(TIMEOUT) == 0
