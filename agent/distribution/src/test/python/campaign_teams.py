@@ -83,7 +83,10 @@ def serve(port: int, ready: threading.Event, done: threading.Event) -> None:
                 for line in stream.getresponse():
                     ready.set()
                     if line.startswith(b"data:") and "body" in (call := json.loads(line[5:])):
-                        api.retried("POST", f"call-responses/{call['id']}", call["body"])
+                        # The connection may have been idle since its gateway went, and a response is safe to repeat.
+                        response = "POST", f"call-responses/{call['id']}", call["body"]
+                        if api.retried(*response)[0] == UNKNOWN:
+                            api.retried(*response)
             done.wait(0.03)
 
 
@@ -115,7 +118,7 @@ class Load:
         self.done = threading.Event()
         self.written: list[str] = []
         self.additions: Counter[str] = Counter()
-        self.calls: Counter[int] = Counter()
+        self.calls: Counter[str] = Counter()
         self.holds: list[tuple[int, float, float]] = []
         self.faults: list[str] = []
 
@@ -145,7 +148,8 @@ class Load:
 
     def call(self, api: Api) -> None:
         while not self.done.wait(0.02):
-            self.calls[api.retried("POST", "calls?service=work&wait=true&timeout=5s", "x")[0]] += 1
+            status, text = api.retried("POST", "calls?service=work&wait=true&timeout=5s", "x")
+            self.calls[json.loads(text)["type"].rpartition(":")[2] if status > 200 else str(status or text)] += 1
 
     def hold(self, api: Api) -> None:
         """Contends for one lock, and keeps it. A holder is sure of it for one TTL from the start of a renewal."""
@@ -366,7 +370,7 @@ class TeamsTest(WorkspaceTest):
             faults.append("an addition has counted twice")
         if any(one[0] < other[0] and other[1] < one[2] for one in load.holds for other in load.holds):
             faults.append("a lock had two holders")
-        if not load.holds or (kind == "drain" and set(load.calls) != {200}):
+        if not load.holds or (kind == "drain" and set(load.calls) != {"200"}):
             faults.append(f"no job held the lock, or a drain has failed calls: {load.calls}")
         print(f"seed {seed}, {kind} {name}: {len(load.written)} writes,", dict(load.additions), dict(load.calls))
         return [f"seed {seed}: {fault}" for fault in faults]

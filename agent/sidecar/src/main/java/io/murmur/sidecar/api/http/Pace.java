@@ -16,9 +16,15 @@ public final class Pace {
 
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final double LOAD_NANOS = 4e9;
+
     private final String team;
     private final IntSupplier perSecond;
     private long dueNanos = System.nanoTime() - BURST_NANOS;
+    /** The recent work, which decays with {@link #LOAD_NANOS}. */
+    private double busyNanos;
+
+    private long chargedNanos = System.nanoTime();
     private long requests;
     private long refusals;
 
@@ -31,8 +37,16 @@ public final class Pace {
     public synchronized long charge(double cost) {
         long nowNanos = System.nanoTime();
         long waitNanos = Math.max(dueNanos - nowNanos, -BURST_NANOS);
-        dueNanos = nowNanos + waitNanos + (long) (cost * 1e9 / perSecond.getAsInt());
+        long costNanos = (long) (cost * 1e9 / perSecond.getAsInt());
+        dueNanos = nowNanos + waitNanos + costNanos;
+        busyNanos = load() * LOAD_NANOS + costNanos;
+        chargedNanos = nowNanos;
         return Math.clamp(waitNanos, 0, DELAY_NANOS_MAX);
+    }
+
+    /** Returns the share of the rate that the last seconds have used. */
+    public synchronized double load() {
+        return busyNanos / LOAD_NANOS * Math.exp((chargedNanos - System.nanoTime()) / LOAD_NANOS);
     }
 
     /** Counts a request, and returns its delay. */

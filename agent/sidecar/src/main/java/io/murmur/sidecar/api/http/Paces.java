@@ -14,6 +14,8 @@ public final class Paces {
 
     private final Map<String, Pace> connections = new ConcurrentHashMap<>();
 
+    private final Map<String, Pace> renewals = new ConcurrentHashMap<>();
+
     public Paces(IntSupplier perSecond) {
         this.perSecond = perSecond;
     }
@@ -25,6 +27,15 @@ public final class Paces {
     /** Paces new connections apart, since those of jobs that fail over must not get their locks' renewals refused. */
     public Pace ofConnections(String team) {
         return connections.computeIfAbsent(team, _ -> new Pace(team, perSecond));
+    }
+
+    /** Paces the renewals of sessions apart, so that a team's other requests cost it no lock. */
+    public Pace ofRenewals(String team) {
+        return renewals.computeIfAbsent(team, _ -> new Pace(team, perSecond));
+    }
+
+    Pace of(String team, String method, String path) {
+        return method.equals("PUT") && path.startsWith("/v1/sessions/") ? ofRenewals(team) : of(team);
     }
 
     public Set<String> teams() {

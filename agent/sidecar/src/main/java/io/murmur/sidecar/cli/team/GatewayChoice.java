@@ -133,6 +133,7 @@ final class GatewayChoice implements AutoCloseable {
             }
             awaitNews(stays && link != null ? link.untilSilentMillis() + 1 : POLL_MILLIS);
         }
+        close(); // a gateway that was paused may not know of the stop
     }
 
     private void awaitNews(long millis) throws InterruptedException {

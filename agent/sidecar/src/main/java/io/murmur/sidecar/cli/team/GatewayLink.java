@@ -116,9 +116,9 @@ final class GatewayLink implements AutoCloseable {
     }
 
     /** A connection for HTTP. Closing its plain socket ends it without waiting for a writer. */
-    record Connection(SSLSocket tls, Socket plain) {}
+    record Connection(SSLSocket tls, Socket plain, int pauseMillis) {}
 
-    /** Opens a connection, on which the gateway first sends the byte of a pause. It must be {@linkplain #release released}. */
+    /** Opens a connection that the gateway has accepted. It must be {@linkplain #release released}. */
     Connection open() throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Socket plain = new Socket();
@@ -126,8 +126,10 @@ final class GatewayLink implements AutoCloseable {
                 SSLSocket socket = handshake(plain);
                 if (keyOf(socket).equals(tlsKey)) {
                     socket.getOutputStream().write(new Login.Data(verdict.ticket()).encode());
+                    // A request that went ahead of this byte would have an unknown outcome if the job has just moved.
+                    int pause = new DataInputStream(socket.getInputStream()).readUnsignedByte();
                     socket.setSoTimeout(0);
-                    return new Connection(socket, plain);
+                    return new Connection(socket, plain, pause * Verdict.PAUSE_MILLIS);
                 }
                 socket.getSession().invalidate();
                 release(plain);

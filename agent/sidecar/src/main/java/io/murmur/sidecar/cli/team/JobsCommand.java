@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -138,7 +139,9 @@ public final class JobsCommand extends ApiCommand {
                         all.jobs() + next.jobs(),
                         all.purged() + next.purged(),
                         next.more(),
-                        next.missing());
+                        Stream.concat(all.missing().stream(), next.missing().stream())
+                                .distinct()
+                                .toList());
             }
             show(
                     Json.text(all),

@@ -8,7 +8,6 @@ import io.murmur.sidecar.api.http.LocalUsers;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.enrol.JoinToken;
-import io.murmur.sidecar.feature.gateway.Verdict;
 import io.murmur.sidecar.os.process.Libc;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -109,11 +108,17 @@ public final class Tunnel implements AutoCloseable {
                     : users.refusal(client.getRemoteSocketAddress(), client.getLocalSocketAddress());
             for (long endNanos = System.nanoTime() + HOLD_NANOS; refusal == null; Thread.sleep(POLL_MILLIS)) {
                 GatewayLink link = gateways.current();
-                if (link != null && forward(client, link)) {
+                boolean isPaced =
+                        link != null && !opening.tryAcquire(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                if (link != null && !isPaced && forward(client, link)) {
                     return;
                 }
                 if (stop().isPresent()) {
                     refusal = Problem.of(ProblemKind.ROLE, "the job is stopped: " + gateways.stop());
+                } else if (isPaced) {
+                    refusal = Problem.of(
+                            ProblemKind.TEAM_LIMIT,
+                            "the team opens connections faster than its gateway takes them (gateway.requests)");
                 } else if (System.nanoTime() - endNanos > 0) {
                     refusal = Problem.of(ProblemKind.NO_GATEWAY, trouble());
                 }
@@ -133,16 +138,17 @@ public final class Tunnel implements AutoCloseable {
         }
     }
 
-    /** Returns false if the gateway took no connection, so that nothing was sent. */
+    /** Needs a permit for opening. Returns false if the gateway took no connection, so that nothing was sent. */
     private boolean forward(Socket client, GatewayLink link) throws IOException, InterruptedException {
         GatewayLink.Connection gateway;
-        opening.acquire();
         try {
             gateway = link.open();
         } catch (IOException e) {
             opening.release();
             return false;
         }
+        CompletableFuture.delayedExecutor(gateway.pauseMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(opening::release);
         CountDownLatch sent = new CountDownLatch(1);
         daemon(() -> {
             try {
@@ -156,24 +162,13 @@ public final class Tunnel implements AutoCloseable {
             }
         });
         try {
-            receive(gateway.tls(), client);
+            var _ = gateway.tls().getInputStream().transferTo(client.getOutputStream());
+            client.shutdownOutput();
             var _ = sent.await(LINGER_MILLIS, TimeUnit.MILLISECONDS);
         } finally {
             link.release(gateway.plain());
         }
         return true;
-    }
-
-    private void receive(Socket gateway, Socket client) throws IOException {
-        long pauseMillis = 0;
-        try {
-            pauseMillis = (long) Math.max(0, gateway.getInputStream().read()) * Verdict.PAUSE_MILLIS;
-        } finally {
-            CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(opening::release);
-        }
-        var _ = gateway.getInputStream().transferTo(client.getOutputStream());
-        client.shutdownOutput();
     }
 
     @Override

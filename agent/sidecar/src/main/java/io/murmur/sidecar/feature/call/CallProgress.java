@@ -213,8 +213,10 @@ final class CallProgress {
         }
         tried.addAll(candidates.callees());
         refusal = refusal != null && refusal.is(ProblemKind.CALLEE_BUSY) ? refusal : problem;
-        // An agent that does not respond may have a new address, or a successor with its name.
-        boolean mayFindMore = spec.agent().isEmpty() ? candidates.partial() : outcome == CallOutcome.UNREACHABLE;
+        // An agent that does not respond may have a new address, or a successor with its name. Its workers may have
+        // moved.
+        boolean mayFindMore = outcome == CallOutcome.UNREACHABLE
+                || (spec.agent().isEmpty() && (candidates.partial() || outcome == CallOutcome.NOT_SERVED));
         if (mayFindMore && leftNanos() > 0) {
             find();
         } else {

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /** Admits jobs and members at a gateway's port, and keeps the jobs that are connected. Thread-safe. */
 public final class ConnectedJobs implements LoginHandler.Logins {
     /** A TLS handshake takes as long as this many requests. */
-    private static final int CONNECTION_COST = 40;
+    private static final int CONNECTION_COST = 20;
 
     private final TeamTokens tokens;
     private final Workers workers;

@@ -36,7 +36,7 @@ public final class Gateway implements Feature {
     /** Calls at a gateway that is cut off have no response to wait for, and its jobs' locks are running out. */
     private static final Duration CUT_OFF_GRACE = Duration.ofSeconds(1);
 
-    /** How long a stopping agent waits for its jobs to find another gateway. */
+    /** How long a stopping agent waits for one more of its jobs to find another gateway. */
     private static final Duration MOVE_WAIT = Duration.ofSeconds(3);
 
     private final Node node;
@@ -195,11 +195,16 @@ public final class Gateway implements Feature {
         }
         boolean hasSuccessor = directory.serving().stream()
                 .anyMatch(each -> each.id() != node.self().id());
-        long endNanos = System.nanoTime()
-                + Math.min(MOVE_WAIT.toNanos(), node.config().api().drain().nanos());
-        while (hasSuccessor
-                && System.nanoTime() - endNanos < 0
-                && !jobs.all().stream().allMatch(ConnectedJob::isMoving)) {
+        long endNanos = System.nanoTime() + node.config().api().drain().nanos();
+        long movedNanos = System.nanoTime();
+        for (long staying = Long.MAX_VALUE; hasSuccessor && staying > 0; ) {
+            long before = staying;
+            staying = jobs.all().stream().filter(job -> !job.isMoving()).count();
+            long nowNanos = System.nanoTime();
+            movedNanos = staying < before ? nowNanos : movedNanos;
+            if (nowNanos - endNanos > 0 || nowNanos - movedNanos > MOVE_WAIT.toNanos()) {
+                return;
+            }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }
     }

@@ -26,7 +26,8 @@ enum Resource {
         String has = "has " + Capacity.size(use.used()) + " " + words + use.remark() + ", and a quota of "
                 + Capacity.size(use.limit());
         return wanted > use.limit() - use.used() || wanted < use.limit() / 100
-                ? has + ", so " + Capacity.size(wanted) + " do not fit; delete values, or ask for a larger --quota"
+                ? has + ", so " + Capacity.size(Math.max(1 << 10, wanted))
+                        + " more do not fit; delete values, or ask for a larger --quota"
                 : has + "; of the rest, one gateway cannot grant " + Capacity.size(wanted) + " at once";
     }
 }

@@ -38,7 +38,7 @@ public final class Teams implements Feature {
         Usage usage = new Usage(node, needs.ledger, sessions);
         Quotas quotas = new Quotas(needs.tokens, needs.directory, usage, needs.paces);
         copies.start(node, needs.calls, needs.workers, needs.directory, needs.gateway);
-        gate = new Gate(node, usage, quotas, sessions, copies);
+        gate = new Gate(node, usage, quotas, sessions, copies, needs.paces);
         service = new JobService(
                 node, needs.gateway, needs.tokens, quotas, needs.paces, new Purge(node, needs.ledger, quotas));
         needs.workers.serve(JobService.NAME, service);

@@ -10,9 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.team.Tunnel;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
+import io.murmur.sidecar.feature.call.Calling;
+import io.murmur.sidecar.feature.call.FrameClient;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
@@ -55,6 +58,30 @@ class TeamFailoverIT {
         assertEquals("1", field(api(job).get("/v1/counters/c"), "value"));
         Eventually.until(() -> api(job).put("/v1/sessions/" + session, "").statusCode() == 200);
         assertEquals(fence, field(api(job).put("/v1/locks/l?session=" + session, ""), "token"));
+    }
+
+    @Test
+    void aCallToADeadGatewayGoesToAWorkerThatHasAppearedMeanwhile() throws Exception {
+        Sidecar dead = swarm.servers.agent("ben");
+        Requests elsewhere = Requests.to(swarm.servers.agent("cy"));
+        try (Events before = Requests.to(dead).events("/v1/calls/job", null)) {
+            before.next("ready", WorkerDocument.class);
+            Calling.awaitInstances(swarm.operator(), "job", 1);
+            try (FrameClient caller = FrameClient.open(swarm.servers.agent("ada"), "")) {
+                swarm.servers.kill(List.of(dead));
+                caller.send(FrameClient.CALL, 1, "", "service=job");
+                try (Events after = elsewhere.events("/v1/calls/job", null)) {
+                    after.next("ready", WorkerDocument.class);
+                    elsewhere.post(
+                            "/v1/call-responses/"
+                                    + after.next("call", IncomingCallDocument.class)
+                                            .id(),
+                            "done");
+                    assertEquals(
+                            "done", caller.next(FrameClient.RESPONSE).body().text());
+                }
+            }
+        }
     }
 
     @Test

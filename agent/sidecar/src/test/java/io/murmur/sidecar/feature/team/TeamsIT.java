@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -65,6 +66,33 @@ class TeamsIT {
                         .teams()
                         .getFirst()
                         .usage());
+    }
+
+    @Test
+    void aTeamThatRenewsManySessionsGetsNoMoreButKeepsThem(@TempDir Path own) throws Exception {
+        try (TeamSwarm slow = new TeamSwarm(own, true, Map.of("MURMUR_GATEWAY_REQUESTS", "100"))) {
+            Requests api = api(slow.job(slow.invite("a"), "one"));
+            String session = "/v1/sessions/" + field(api.post("/v1/sessions?ttl=1m", ""), "session");
+            AtomicBoolean done = new AtomicBoolean();
+            List<Future<Integer>> renewals = IntStream.range(0, 8)
+                    .mapToObj(_ -> inBackground(() -> {
+                        int status = 200;
+                        while (status == 200 && !done.get()) {
+                            status = api.put(session, "").statusCode();
+                        }
+                        return status;
+                    }))
+                    .toList();
+
+            HttpResponse<String> refusal =
+                    Eventually.read(() -> api.post("/v1/sessions", ""), each -> each.statusCode() != 200);
+
+            assertTrue(assertKind("team-limit", refusal).contains("as many sessions as this agent can renew"));
+            done.set(true);
+            for (Future<Integer> each : renewals) {
+                assertEquals(200, each.get());
+            }
+        }
     }
 
     @Test

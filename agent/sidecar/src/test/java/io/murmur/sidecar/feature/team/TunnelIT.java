@@ -39,9 +39,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
@@ -129,6 +131,19 @@ class TunnelIT {
         for (Future<Integer> status : statuses) {
             assertEquals(200, status.get());
         }
+    }
+
+    @Test
+    void connectionsBeyondTheRateAreRefusedByNameBeforeTheirClientsTimeOut() throws Exception {
+        Tunnel job = swarm.job(swarm.invite("a"), "one");
+        List<Future<HttpResponse<String>>> responses = IntStream.range(0, 64)
+                .mapToObj(_ -> inBackground(() -> api(job).get("/v1/version")))
+                .toList();
+        Set<Integer> statuses = new HashSet<>();
+        for (Future<HttpResponse<String>> response : responses) {
+            statuses.add(response.get().statusCode());
+        }
+        assertEquals(Set.of(200, 429), statuses);
     }
 
     @Test

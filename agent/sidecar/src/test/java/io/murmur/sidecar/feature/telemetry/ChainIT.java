@@ -43,7 +43,7 @@ class ChainIT {
     private static final int WRITES = 20;
     /** The metrics of features that this swarm does not use, and of failures that it does not have. */
     private static final Pattern UNUSED = Pattern.compile(
-            "murmur_(ledger|lock|aggregate|call|census|check|dns|handler|keyring|merging|passport|query|service|swarm|voter)_"
+            "murmur_(ledger|lock|aggregate|call|census|check|dns|handler|keyring|merging|passport|query|service|swarm|team|voter)_"
                     + "|murmur_hierarchy_lost_groups|murmur_member_faulty");
 
     @TempDir
