@@ -2,11 +2,14 @@ package io.murmur.sim;
 
 import io.murmur.disk.PipedFile;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -16,9 +19,38 @@ record PipedOutput(CheckedOutput stdout) implements IExecutionStrategy {
     private static final Set<String> FILES =
             Set.of("--json", "--csv", "--curve", "--agents-csv", "--report", "--save", "--shrink");
 
+    private static final Set<String> INPUTS = Set.of("--scenario", "--config", "--from", "--of");
+
+    /** A saved swarm may replace the one that it continues. */
+    private static void refuseOverwrites(CommandLine line) {
+        for (ArgSpec input : line.getParseResult().matchedArgs()) {
+            String name = input instanceof OptionSpec option ? option.longestName() : "";
+            for (OptionSpec output : line.getParseResult().matchedOptionsSet()) {
+                boolean competes = FILES.contains(output.longestName())
+                        && (name.isEmpty() || INPUTS.contains(name))
+                        && !(name.equals("--from") && output.longestName().equals("--save"));
+                if (competes
+                        && input.stringValues().stream()
+                                .anyMatch(each ->
+                                        output.stringValues().stream().anyMatch(other -> isSameFile(each, other)))) {
+                    throw new ParameterException(line, output.longestName() + " would overwrite an input file");
+                }
+            }
+        }
+    }
+
+    private static boolean isSameFile(String one, String other) {
+        try {
+            return Files.isRegularFile(Path.of(one)) && Files.isSameFile(Path.of(one), Path.of(other));
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+
     @Override
     public int execute(ParseResult root) {
         CommandLine line = root.asCommandLineList().getLast();
+        refuseOverwrites(line);
         List<OptionSpec> piped = line.getParseResult().matchedOptionsSet().stream()
                 .filter(option -> FILES.contains(option.longestName()) && PipedFile.NAME.equals(option.getValue()))
                 .toList();

@@ -168,7 +168,9 @@ record SweepPlanner(SwarmOptions swarm, @Nullable Integer agents, int runs, Part
             String fingerprint = code.computeIfAbsent(scenario.program().files(), CodeFingerprint::of);
             return new ScenarioExperiment(new RunRequest(scenario, null, options, 1), end, fingerprint, failures);
         } catch (IllegalArgumentException e) {
-            throw swarm.usageError("--sweep: " + point + " is invalid: " + e.getMessage(), e);
+            String why =
+                    e instanceof NumberFormatException ? "expected a number, or a range such as 2..4" : e.getMessage();
+            throw swarm.usageError("--sweep: " + point + " is invalid: " + why, e);
         }
     }
 }

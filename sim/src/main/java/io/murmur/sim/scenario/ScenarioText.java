@@ -31,7 +31,7 @@ record ScenarioText(String name, String text) {
                 return new ScenarioText(name, new String(resource.readAllBytes(), UTF_8));
             }
             if (isFile) {
-                return new ScenarioText(nameOrFile, TextFile.decode(Files.readAllBytes(file)));
+                return new ScenarioText(nameOrFile, TextFile.decode(TextFile.bytes(file)));
             }
         } catch (EncodingException e) {
             throw new ScenarioException(e.about(file), e);

@@ -144,6 +144,8 @@ public final class SweepTable {
     /** Joins fields, quoting them as RFC 4180 requires. */
     private static String fields(Collection<String> texts) {
         return texts.stream()
+                // A spreadsheet would run it as a formula.
+                .map(text -> text.matches("(?s)[-+=@\\t\\r].*") && !text.matches("[-+][\\d.]+") ? "'" + text : text)
                 .map(text -> text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"')
                 .collect(Collectors.joining(","));
     }

@@ -132,6 +132,10 @@ class SweepTest {
         assertTrue(rows.getFirst().startsWith("key,runs,\"<b>,\u001b_runs\","), rows::toString);
         assertEquals("\"\"\"<i>\",1,1,4.2E-4,,", rows.getLast());
 
+        new SweepTable(List.of(new SweepPoint(Map.of("=key", "-0.5"), "a", List.of(run))))
+                .write(directory.resolve("csv"));
+        assertTrue(Files.readString(directory.resolve("csv")).matches("(?s)'=key,.*\n-0.5,.*"));
+
         SweepReport.write(new SweepResult("<u>", "0", 1, 1, Part.WHOLE, points), directory.resolve("html"));
         String page = Files.readString(directory.resolve("html"));
         assertTrue(page.contains("<h2>&lt;b>") && !page.matches("(?s).*<[biu]>.*"), page);

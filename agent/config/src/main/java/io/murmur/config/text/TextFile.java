@@ -2,6 +2,7 @@ package io.murmur.config.text;
 
 import io.murmur.config.text.Yaml.Mark;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -16,7 +17,26 @@ import java.util.List;
 public final class TextFile {
     private static final String MARK = "\uFEFF";
 
+    /** Far above any file that people write, and small enough for a command's heap. */
+    public static final int BYTES_MAX = 16 << 20;
+
     private TextFile() {}
+
+    /** Reads a file of up to {@link #BYTES_MAX}. */
+    public static byte[] bytes(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return bytes(in, Files.size(file), BYTES_MAX);
+        }
+    }
+
+    /** Reads a stream, unless it is too long. {@code size} is 0 if it is unknown, as for a pipe. */
+    public static byte[] bytes(InputStream in, long size, int bytesMax) throws IOException {
+        byte[] bytes = size > bytesMax ? null : in.readNBytes(bytesMax);
+        if (bytes == null || (bytes.length == bytesMax && in.read() >= 0)) {
+            throw new IOException("it is larger than " + (bytesMax >> 20) + " MiB");
+        }
+        return bytes;
+    }
 
     /** Reads a configuration file, and reports I/O and encoding errors as configuration problems. */
     public static String read(Path file) throws ConfigException {
@@ -24,7 +44,7 @@ public final class TextFile {
             if (Files.isDirectory(file)) {
                 throw error(file, 0, "is a directory");
             }
-            return decode(Files.readAllBytes(file));
+            return decode(bytes(file));
         } catch (NoSuchFileException e) {
             throw error(file, 0, "there is no such file");
         } catch (AccessDeniedException e) {
@@ -38,7 +58,7 @@ public final class TextFile {
 
     /** Returns the lines of a file. */
     public static List<String> lines(Path file) throws IOException {
-        return decode(Files.readAllBytes(file)).lines().toList();
+        return decode(bytes(file)).lines().toList();
     }
 
     /** Decodes text and strips byte order marks, including those at line starts that concatenating files leaves. */

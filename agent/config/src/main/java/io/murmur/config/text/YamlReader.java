@@ -26,6 +26,9 @@ public final class YamlReader {
     /** The maximum nesting depth. No setting or scenario key is nested deeper. */
     private static final int DEPTH_MAX = 8;
 
+    /** The YAML parser's time grows with the square of a line's length. */
+    private static final int LINE_LENGTH_MAX = 128 << 10;
+
     private static final String MERGE_KEY = "<<";
 
     private final String file;
@@ -63,6 +66,12 @@ public final class YamlReader {
     }
 
     private Yaml read(JsonFactory format, String formatName, String text) throws ConfigException {
+        if (format instanceof YAMLFactory && text.lines().anyMatch(line -> line.length() > LINE_LENGTH_MAX)) {
+            throw error(
+                    new Mark(file, 0, 0),
+                    "",
+                    "not " + formatName + ", or a line has over " + LINE_LENGTH_MAX + " characters");
+        }
         try (JsonParser parser = format.createParser(text)) {
             Yaml document = parser.nextToken() == null ? new Null(mark(parser)) : node(parser, "", 0);
             for (JsonToken more = parser.nextToken(); more != null; more = parser.nextToken()) {

@@ -65,6 +65,16 @@ class TextFileTest {
     }
 
     @Test
+    void aLongLineOfYamlIsRefusedButOneOfJsonIsNot() throws ConfigException {
+        String word = "x".repeat(200_000);
+        YamlReader reader = new YamlReader("file");
+        assertTrue(assertThrows(ConfigException.class, () -> reader.readJson(word))
+                .getMessage()
+                .contains("a line has over"));
+        assertTrue(reader.readJson('"' + word + '"') instanceof Yaml.Scalar);
+    }
+
+    @Test
     void reportsAMissingFileOrADirectory() {
         assertTrue(error(directory.resolve("no.yaml")).endsWith("no.yaml: there is no such file"));
         assertTrue(error(directory).endsWith("is a directory"));

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.api.http;
 
-import io.netty.buffer.CompositeByteBuf;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -129,7 +129,7 @@ final class RequestAssembler extends ChannelDuplexHandler {
         }
         FullHttpRequest request = current;
         if (request != null && part instanceof HttpContent content) {
-            CompositeByteBuf body = (CompositeByteBuf) request.content();
+            ByteBuf body = request.content();
             if (content.decoderResult().isFailure()) {
                 reject(context, request, content.decoderResult().cause());
             } else if (content.content().readableBytes() > bodyBytesMax - body.readableBytes()) {
@@ -137,7 +137,8 @@ final class RequestAssembler extends ChannelDuplexHandler {
             } else if (!reserve(body.readableBytes() + content.content().readableBytes())) {
                 reject(context, request, new BodyBudget.ExhaustedException());
             } else {
-                body.addComponent(true, content.content().retain());
+                // A composite buffer would copy all earlier parts again and again, however small they are.
+                body.ensureWritable((int) bodyBytes - body.readableBytes()).writeBytes(content.content());
                 if (content instanceof LastHttpContent) {
                     deliver(context, request);
                 }
@@ -150,7 +151,7 @@ final class RequestAssembler extends ChannelDuplexHandler {
                 head.protocolVersion(),
                 head.method(),
                 head.uri(),
-                context.alloc().compositeBuffer(),
+                Unpooled.buffer(0),
                 head.headers(),
                 EmptyHttpHeaders.INSTANCE);
         current = request;

@@ -130,7 +130,7 @@ public final class TokenCommand implements Callable<Integer> {
                 DurableFiles.create(file, new byte[0], Readers.GROUP);
             }
             var _ = Tokens.read(file);
-            byte[] content = Files.readAllBytes(file);
+            byte[] content = TextFile.bytes(file);
             String before = TextFile.decode(content);
             String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
             Files.writeString(file, separator + line + "\n", TextFile.charset(content), StandardOpenOption.APPEND);

@@ -35,6 +35,11 @@ public record InputFile(String name) {
     /** Exceeds the proof of the largest value, even with every byte escaped and in UTF-16. */
     private static final int PROOF_BYTES_MAX = 8 << 20;
 
+    /** The most that a swarm gives all its large values by default. */
+    private static final int VALUE_BYTES_MAX = 64 << 20;
+
+    private static final int TOKEN_BYTES_MAX = 64 << 10;
+
     /** Returns whether standard input is a terminal. */
     public static boolean isStandardInputATerminal() {
         return Libc.call("isatty", 0).asInt() == 1;
@@ -62,7 +67,9 @@ public record InputFile(String name) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
             InputStream unbuffered = new FileInputStream(FileDescriptor.in);
-            for (int next = unbuffered.read(); next >= 0 && next != '\n'; next = unbuffered.read()) {
+            for (int next = unbuffered.read();
+                    next >= 0 && next != '\n' && line.size() < TOKEN_BYTES_MAX;
+                    next = unbuffered.read()) {
                 line.write(next);
             }
         } catch (IOException e) {
@@ -73,8 +80,17 @@ public record InputFile(String name) {
 
     /** Returns the exact content. */
     public byte[] bytes() {
-        try {
-            return name.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(path(name));
+        return bytes(TextFile.BYTES_MAX);
+    }
+
+    /** Returns the exact content of a value, which an agent with a higher {@code api.bodyMax} may take. */
+    public byte[] value() {
+        return bytes(Math.clamp(Runtime.getRuntime().maxMemory() / 4, TextFile.BYTES_MAX, VALUE_BYTES_MAX));
+    }
+
+    private byte[] bytes(int bytesMax) {
+        try (InputStream file = name.equals("-") ? null : Files.newInputStream(path(name))) {
+            return TextFile.bytes(file == null ? System.in : file, file == null ? 0 : Files.size(path(name)), bytesMax);
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, "cannot read " + this + ": " + reason(e));
         }
@@ -165,6 +181,9 @@ public record InputFile(String name) {
 
     @Override
     public String toString() {
+        if (name.startsWith("murmur-join") && !Files.exists(Path.of(name))) {
+            return "a file whose name is a join token"; // which is a secret
+        }
         return name.equals("-") ? "standard input" : name.isEmpty() ? "a file without a name" : name;
     }
 }

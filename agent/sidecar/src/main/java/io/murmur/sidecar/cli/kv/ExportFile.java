@@ -6,8 +6,10 @@ import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
+import java.io.FilterReader;
 import java.io.IOException;
 import java.io.LineNumberReader;
+import java.io.Reader;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CodingErrorAction;
@@ -35,7 +37,8 @@ record ExportFile(InputFile input, FileChannel content) {
         }
         // A decoder that throws does so while it reads ahead, which would name the wrong line. JSON has no raw zero.
         var decoder = TextFile.charset(mark).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
-        var lines = new LineNumberReader(Channels.newReader(content.position(0), decoder.replaceWith("\0"), -1));
+        var lines = new LineNumberReader(
+                new ShortLines(Channels.newReader(content.position(0), decoder.replaceWith("\0"), -1)));
         try {
             String first = next(lines).replace(" ", "");
             require(
@@ -55,6 +58,27 @@ record ExportFile(InputFile input, FileChannel content) {
             }
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, input + ":" + Math.max(1, lines.getLineNumber()) + ": " + e.getMessage());
+        }
+    }
+
+    /** Refuses a line that no export has, before it fills the heap. */
+    private static final class ShortLines extends FilterReader {
+        private int length;
+
+        ShortLines(Reader in) {
+            super(in);
+        }
+
+        @Override
+        public int read(char[] buffer, int offset, int wanted) throws IOException {
+            int count = in.read(buffer, offset, wanted);
+            for (int i = offset; i < offset + count; i++) {
+                length = buffer[i] == '\n' || buffer[i] == '\r' ? 0 : length + 1;
+            }
+            require(
+                    length <= TextFile.BYTES_MAX,
+                    "a line has over " + (TextFile.BYTES_MAX >> 20) + " million characters");
+            return count;
         }
     }
 

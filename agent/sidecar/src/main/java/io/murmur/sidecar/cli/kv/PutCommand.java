@@ -70,6 +70,6 @@ public final class PutCommand extends TransferCommand {
         if ((value == null) == (file == null)) {
             throw new Failure(Failure.MISUSE, "put needs either a VALUE or --file");
         }
-        return value != null ? value.getBytes(StandardCharsets.UTF_8) : new InputFile(String.valueOf(file)).bytes();
+        return value != null ? value.getBytes(StandardCharsets.UTF_8) : new InputFile(String.valueOf(file)).value();
     }
 }

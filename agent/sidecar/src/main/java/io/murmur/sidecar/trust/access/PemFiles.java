@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -139,7 +138,7 @@ public final class PemFiles {
 
     private static byte[] bytes(Path file) throws IOException {
         try {
-            return TextFile.normalize(Files.readAllBytes(file));
+            return TextFile.normalize(TextFile.bytes(file));
         } catch (AccessDeniedException e) {
             throw new IOException("cannot read " + file + ": permission denied", e);
         } catch (NoSuchFileException e) {

@@ -17,8 +17,10 @@ import io.murmur.voting.epoch.Support;
 import io.murmur.voting.proof.DecisionProof;
 import io.murmur.voting.proof.EpochTrail;
 import io.murmur.voting.proof.EquivocationProof;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -217,6 +219,8 @@ public final class SwarmFile<T> {
     /** Exceeds the certificate of 160 voters whose weights have changed daily for years. */
     private static final int BYTES_MAX = 128 << 20;
 
+    private static final int HEAD_BYTES = 1 << 20;
+
     private final String title;
     private final String note;
     private final Function<T, Bytes> encode;
@@ -247,8 +251,17 @@ public final class SwarmFile<T> {
 
     private static byte[] load(Path file) throws SwarmFileException {
         try (InputStream in = Files.newInputStream(file)) {
+            byte[] head = in.readNBytes(HEAD_BYTES);
+            if (head.length < HEAD_BYTES
+                    || !new String(head, StandardCharsets.ISO_8859_1)
+                            .replace("\0", "")
+                            .contains("BEGIN MURMUR")) {
+                return head; // all of it, or enough to tell that it is another kind of file
+            }
             // A small heap cannot hold the limit. A pipe has no size, so the read is limited too.
-            byte[] bytes = Files.size(file) < BYTES_MAX ? in.readNBytes(BYTES_MAX) : null;
+            byte[] bytes = Files.size(file) < BYTES_MAX
+                    ? new SequenceInputStream(new ByteArrayInputStream(head), in).readNBytes(BYTES_MAX)
+                    : null;
             if (bytes == null || bytes.length == BYTES_MAX) {
                 throw new IOException("it is too large");
             }
