@@ -34,6 +34,7 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
         Check.that(
                 address.isEmpty() || IpLiteral.isAddress(address),
                 "address must be an IP address: \"" + address + "\"");
+        address = address.matches("0\\.0\\.0\\.0|::") ? "" : address; // where a server listens, but nobody can connect
         Check.that(tags.toString().length() <= TAG_BYTES_MAX, "tags can have at most " + TAG_BYTES_MAX + " characters");
     }
 

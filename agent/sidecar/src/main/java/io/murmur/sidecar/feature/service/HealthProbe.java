@@ -11,15 +11,20 @@ import io.murmur.sidecar.trust.access.TrustedCertificates;
 import io.murmur.telemetry.FeatureSignals;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /** Runs one health check of a service. */
 final class HealthProbe {
@@ -75,16 +80,48 @@ final class HealthProbe {
         return check.command().isEmpty() ? CheckResult.HEALTHY : command(service);
     }
 
-    /** Ignores proxies and redirects, which could lead to another host. */
+    private interface Attempt {
+        CheckResult at(InetAddress address, boolean isFirst, int timeoutMillis) throws IOException;
+    }
+
+    /** Tries each address of a name until one connects. A server of {@code localhost} may listen on only one. */
+    private static CheckResult eachAddress(String host, CheckSpec check, Attempt attempt) throws IOException {
+        InetAddress[] addresses = InetAddress.getAllByName(host);
+        int millis = (int) Math.max(1, check.timeout().nanos() / 1_000_000);
+        StringJoiner failures = new StringJoiner("; ");
+        for (int i = 0; i < addresses.length; i++) {
+            try {
+                return attempt.at(addresses[i], i == 0, millis);
+            } catch (SocketException e) {
+                failures.add((addresses.length == 1 ? "" : addresses[i].getHostAddress() + ": ") + e.getMessage());
+            }
+        }
+        throw new IOException(failures.toString());
+    }
+
     private static CheckResult http(CheckSpec check) throws IOException {
-        URI address = URI.create(check.http());
+        URI url = URI.create(check.http());
+        // The JDK connects to a name's first address, so the others take its place in the URL.
+        return eachAddress(url.getHost(), check, (address, isFirst, millis) -> {
+            String literal =
+                    address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
+            return request(
+                    isFirst
+                            ? url
+                            : URI.create(
+                                    check.http().replaceFirst("(?<=[/@])" + Pattern.quote(url.getHost()), literal)),
+                    millis);
+        });
+    }
+
+    /** Ignores proxies and redirects, which could lead to another host. */
+    private static CheckResult request(URI address, int millis) throws IOException {
         if ("https".equalsIgnoreCase(address.getScheme())) {
             TrustedCertificates.addSystemAuthorities();
         }
         if (!(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
             return CheckResult.unhealthy("not an HTTP URL");
         }
-        int millis = (int) Math.max(1, check.timeout().nanos() / 1_000_000);
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(millis);
         connection.setReadTimeout(millis);
@@ -99,12 +136,13 @@ final class HealthProbe {
     }
 
     private static CheckResult tcp(CheckSpec check) throws IOException {
-        HostPort address = HostPort.parse(check.tcp());
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), (int)
-                    Math.max(1, check.timeout().nanos() / 1_000_000));
-            return CheckResult.HEALTHY;
-        }
+        HostPort server = HostPort.parse(check.tcp());
+        return eachAddress(server.host(), check, (address, _, millis) -> {
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+                socket.connect(new InetSocketAddress(address, server.port()), millis);
+                return CheckResult.HEALTHY;
+            }
+        });
     }
 
     /** Runs the program without a shell, so that no service field can inject a command. */
