@@ -53,6 +53,10 @@ class Relay:
     def mend(self) -> None:
         self._state = "open"
 
+    @property
+    def connections(self) -> int:
+        return len(self._sockets) // 2
+
     def count(self, request: bytes) -> int:
         return sum(sent.startswith(request) for sent in self.requests)
 
@@ -84,8 +88,8 @@ class Relay:
                     self._dropped = None
                     break
                 if self._refusal and data.startswith(self._refusal[0]):
-                    client.sendall(self._refusal[1])
-                    self._refusal = None
+                    refusal, self._refusal = self._refusal[1], None
+                    client.sendall(refusal)
                     while client.recv(65536):  # closing first could reset the connection before the response is read
                         pass
                     break

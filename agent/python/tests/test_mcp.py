@@ -415,3 +415,16 @@ async def test_a_question_is_proposed_and_decided(
             client.questions.answer(id, "blue")
         assert (await model.until("decision", "get_question", id=id[:16], wait_seconds=30))["decision"] == "blue"
         assert (await model.error("get_question", id="0" * 64)).startswith("not-found: ")
+
+
+async def test_placeholders_for_optional_arguments_count_as_absent(aclient: murmur.AsyncClient, name: str) -> None:
+    async with in_process(aclient) as model:
+        await model.call("write_state", key=name, value="")
+        assert (await model.call("list_state", prefix=name, limit=None))["items"] == [{"key": name, "preview": ""}]
+        claim = await model.call("claim_task", task=name)
+        wrong = await model.error("finish_task", task=name, handle=claim["handle"], token=claim["token"] + 1, result="")
+        assert "pass only the handle" in wrong
+        await model.call("release_task", task=name, handle=claim["handle"], token=0)
+        await model.call(
+            "release_task", task=name, handle="", token=(await model.call("claim_task", task=name))["token"]
+        )

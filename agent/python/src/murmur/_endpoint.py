@@ -23,7 +23,8 @@ class Endpoint:
         self.api = api or os.environ.get("MURMUR_API") or DEFAULT_API
         socket = self.api.removeprefix("unix:") if self.api.startswith("unix:") else None
         self.url = _url("localhost" if socket else self.api)
-        self.prefix = self.url.raw_path.decode().rstrip("/") + "/v1/"
+        path = self.url.raw_path.decode().rstrip("/")
+        self.prefix = ("" if path == "/v1" else path) + "/v1/"  # many other APIs are configured with their version
         self.headers = [(b"Host", self.url.netloc)]
         token = (os.environ.get("MURMUR_TOKEN", "") if token is None else token).lstrip("\ufeff").strip()
         if token:

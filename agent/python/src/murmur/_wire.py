@@ -35,7 +35,8 @@ _ERRORS_BY_KIND: dict[str, type[errors.MurmurError]] = {
     "held": errors.LockHeld,
     "no-session": errors.LockLost,
     # The other problems with status 429 are quotas, which waiting does not free.
-    **dict.fromkeys(("busy", "bodies", "events", "contended", "watchers", "calls", "team-limit"), errors.Unavailable),
+    **dict.fromkeys(("busy", "bodies", "events", "contended", "connections", "team-limit"), errors.Unavailable),
+    **dict.fromkeys(("watchers", "traces", "calls"), errors.Unavailable),
 }
 _ERRORS_BY_STATUS: dict[int, type[errors.MurmurError]] = {
     401: errors.Denied,
@@ -129,6 +130,7 @@ def read_problem(status: int, body: bytes) -> errors.MurmurError:
     try:
         problem = json.loads(body)
         kind, detail = problem["type"].removeprefix(_PROBLEM), problem["detail"]
+        detail = f"{problem['title']}: {detail}" if "title" in problem else detail
     except (ValueError, LookupError, TypeError, AttributeError):
         # A proxy that fails may already have forwarded the request.
         error = errors.OutcomeUnknown if status >= 500 else errors.MurmurError

@@ -224,7 +224,7 @@ class Calls:
                 if refused := wait and not response and error.kind in ("calls", "bodies", "connections"):
                     connecting = None
                     continue
-                if not response and error.kind in ("leaving", "team-limit"):
+                if not response and error.kind in ("leaving", "team-limit", "connections", "bodies"):
                     pause = error.retry_after + next(pauses)
                     if pause >= deadline.left(patience):
                         raise

@@ -5,7 +5,7 @@ import errno
 import os
 import ssl
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Literal, TypeAlias
 
@@ -28,7 +28,10 @@ what another client wrote in between. A `counted` one has an id, and counts once
 Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
 
 _CONCURRENT_REQUESTS = 32
-_NOT_RETRIED = ("timeout", "refused", "internal", "not-saved", "signers")
+_NOT_RETRIED = (
+    *("timeout", "refused", "internal", "not-saved", "signers"),
+    *("calls", "callee-busy", "no-instance", "callee-unreachable", "call-timeout"),
+)
 # A waiter for a lock loses its place in the queue when its poll ends.
 _POLL_SECONDS = 600
 # An idle watch has a heartbeat at least every 30 s, unless `api.heartbeat` is raised.
@@ -56,7 +59,8 @@ class Connection:
         self._forget_sockets()
 
     def _forget_sockets(self) -> None:
-        self._idle: list[httpx.HTTPTransport] = []
+        # Sessions keep their own, so that a burst of calls cannot make a renewal wait for a new connection.
+        self._idle: dict[bool, list[httpx.HTTPTransport]] = {False: [], True: []}
         self._slots = Semaphore(_CONCURRENT_REQUESTS)
 
     def _check_process(self) -> None:
@@ -128,7 +132,9 @@ class Connection:
                 # A long poll that lasted for a while has met a new outage.
                 if retries is None or (wait and not wait.passed and now() - started > limit):
                     retries = Deadline(limit)
-                if retries.passed or error.kind in _NOT_RETRIED or (maybe_applied and effect == "once"):
+                # An agent that cannot tell whether an addition has counted never will.
+                final = error.kind in _NOT_RETRIED or (effect, error.kind) == ("counted", "outcome-unknown")
+                if retries.passed or final or (maybe_applied and effect == "once"):
                     if maybe_applied:
                         message = f"{method} /v1/{target} may have been applied: {error}"
                         raise OutcomeUnknown(message, error.kind, error.status) from error.__cause__
@@ -152,20 +158,21 @@ class Connection:
         """Sends a request once."""
         self._check_process()
         request = self._request(method, target, body, headers, timeout, timeout)
+        idle = self._idle[target.startswith("sessions")]
         try:
-            transport = self._idle.pop()
+            transport = idle.pop()
         except IndexError:
             transport = httpx.HTTPTransport(**self.endpoint.transport_options)
         reusable = False
         try:
             response = transport.handle_request(request)
             response.read()
-            reusable = not self._closed and len(self._idle) < 2 * _CONCURRENT_REQUESTS
+            reusable = not self._closed and len(idle) < 2 * _CONCURRENT_REQUESTS
         except httpx.TransportError as error:
             raise self._failure(error) from error
         finally:
             if reusable:
-                self._idle.append(transport)
+                idle.append(transport)
             else:
                 transport.close()
         # An agent that is not ready still describes its health.
@@ -213,9 +220,10 @@ class Connection:
 
     def _close_idle(self) -> None:
         self._check_process()
-        idle, self._idle = self._idle, []
-        for transport in idle:
-            transport.close()
+        for idle in self._idle.values():
+            with suppress(IndexError):  # another thread may take the last one
+                while True:
+                    idle.pop().close()
 
     def check_open(self) -> None:
         if self._closed:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from .._clock import Deadline, now
 from .._wire import duration, query, read_document
-from ..errors import MurmurError, OutcomeUnknown, Unavailable
+from ..errors import Denied, LockLost, MurmurError
 from .connection import Connection
 from .runtime import Background, Flag, notify
 
@@ -81,11 +81,9 @@ class Session:
         timeout = max(0.001, min(self._ttl / 3, self._time_left()))
         try:
             self._connection.attempt("PUT", f"sessions/{self.id}", b"", (), timeout)
-        except (Unavailable, OutcomeUnknown) as error:
-            _log.debug("could not renew the session %s: %s", self.id, error)
-            return False
         except MurmurError as error:
-            if not self._closed:
+            _log.debug("could not renew the session %s: %s", self.id, error)
+            if isinstance(error, LockLost | Denied) and not self._closed:  # anything else may pass within the TTL
                 self._loss = str(error)
             return False
         self._sent = sent

@@ -2,6 +2,7 @@
 
 import argparse
 import asyncio
+import codecs
 import importlib.util
 import os
 import signal
@@ -9,6 +10,7 @@ import sys
 from pathlib import Path
 
 from .. import Access, AsyncClient, MurmurError, Unavailable
+from .job import api_of_job
 
 _MISUSE, _UNREACHABLE = 2, 3
 
@@ -32,7 +34,11 @@ def _parser() -> argparse.ArgumentParser:
         description="Serve tools for a Murmur swarm over standard input and output. "
         "Tools that write are offered only if the token may write.",
     )
-    parser.add_argument("--api", metavar="URL", help="the agent's API (default: MURMUR_API, or 127.0.0.1:7947)")
+    parser.add_argument(
+        "--api",
+        metavar="URL",
+        help="the agent's API (default: MURMUR_API, that of the enclosing job, or 127.0.0.1:7947)",
+    )
     parser.add_argument("--token-file", metavar="FILE", type=Path, help="the API token (default: MURMUR_TOKEN)")
     parser.add_argument("--ca", metavar="FILE", help="the CA certificates for HTTPS (default: MURMUR_CA)")
     parser.add_argument(
@@ -57,8 +63,9 @@ def _ttl(text: str) -> int:
 async def _serve(options: argparse.Namespace) -> None:
     from .server import SwarmServer
 
-    token = options.token_file.read_text(encoding="utf-8") if options.token_file else None
-    async with AsyncClient(options.api, token=token, ca=options.ca) as client:
+    token = _text(options.token_file.read_bytes()) if options.token_file else None
+    api = options.api or os.environ.get("MURMUR_API") or api_of_job()
+    async with AsyncClient(api, token=token, ca=options.ca) as client:
         access = await client.access()
         server = SwarmServer(client, _why_read_only(access, options), options.claim_ttl, access)
 
@@ -74,6 +81,10 @@ async def _serve(options: argparse.Namespace) -> None:
             await server.run_stdio_async()
         finally:
             server.calls.close()
+
+
+def _text(data: bytes) -> str:
+    return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8")
 
 
 def _why_read_only(access: Access, options: argparse.Namespace) -> str | None:

@@ -12,7 +12,7 @@ from mcp.server.mcpserver.exceptions import ToolError
 from mcp.types import CallToolResult, InputRequiredResult, TextContent, Tool, ToolAnnotations
 from pydantic import ValidationError
 
-from .. import Access, AsyncClient, MurmurError
+from .. import Access, AsyncClient, MurmurError, OutcomeUnknown, Unavailable
 from .._trace import continuing
 from .calls import TRACE_FIELDS, CallTools
 from .discovery import DiscoveryTools
@@ -103,7 +103,7 @@ class SwarmServer(MCPServer[None]):
         try:
             # The SDK continues only the trace, and drops the baggage.
             with continuing(*(value if isinstance(value := meta.get(each), str) else None for each in TRACE_FIELDS)):
-                result = await self._refusal(name, arguments) or await super().call_tool(name, arguments, context)
+                result = await self._call(name, arguments, context)
         except ToolError as error:
             if (reason := _expected(error.__cause__)) is None:
                 raise
@@ -122,13 +122,17 @@ class SwarmServer(MCPServer[None]):
                     result.structured_content[kind] = losses
         return result
 
-    async def _refusal(self, name: str, arguments: dict[str, Any]) -> CallToolResult | None:
-        """The SDK drops unknown arguments, so a misspelt condition would be a write without one."""
-        for tool in await super().list_tools():
-            valid = tool.input_schema["properties"]
-            if tool.name == name and (unknown := [each for each in arguments if each not in valid]):
+    async def _call(
+        self, name: str, arguments: dict[str, Any], context: Context[None, Any] | None
+    ) -> CallToolResult | InputRequiredResult:
+        for schema in (tool.input_schema for tool in await super().list_tools() if tool.name == name):
+            valid, required = schema["properties"], schema.get("required", ())
+            # The SDK drops unknown arguments, so a misspelt condition would be a write without one.
+            if unknown := [each for each in arguments if each not in valid]:
                 return _error(f"{preview(', '.join(unknown))}: unknown argument. {name} takes: {', '.join(valid)}")
-        return None
+            # Some clients and models fill in every argument.
+            arguments = {key: value for key, value in arguments.items() if key in required or value not in (None, "")}
+        return await super().call_tool(name, arguments, context)
 
 
 def _version() -> str:
@@ -146,6 +150,10 @@ def _expected(cause: BaseException | None) -> str | None:
     match cause:
         case ValidationError():
             return "; ".join(f"{'.'.join(map(str, error['loc']))}: {error['msg']}" for error in cause.errors())
+        case OutcomeUnknown():
+            return f"{cause.kind}: it may have had an effect, so check before you repeat it. {cause}"
+        case Unavailable():
+            return f"{cause.kind}: it had no effect, and may work later. {cause}"
         case MurmurError():
             return f"{cause.kind}: {cause}"
         case _:

@@ -234,15 +234,16 @@ class TaskTools:
         return state
 
     def _claim(self, task: str, handle: str | None, token: int | None) -> _Held:
+        token = token or None  # a placeholder, since tokens start at 1
         if handle is None and token is None:
             raise MurmurError("pass the `handle` that claim_task returned", "bad-request")
         for held in self._claims.values():
-            if (
-                held.lock.name == LOCK_PREFIX + task
-                and handle in (None, held.handle)
-                and token in (None, held.lock.token)
-            ):
+            if held.lock.name != LOCK_PREFIX + task:
+                continue
+            if handle in (None, held.handle) and token in (None, held.lock.token):
                 return held
+            if handle == held.handle:
+                raise MurmurError("the token is not that of this handle; pass only the handle", "bad-request")
         raise _not_held(task)
 
     def _end(self, held: _Held) -> asyncio.Future[None]:

@@ -73,7 +73,8 @@ final class AgentRequests implements Connection {
     /** @throws IllegalArgumentException if the address is not an HTTP or HTTPS address */
     static AgentRequests to(String address) {
         String full = address.contains("://") ? address : "http://" + address;
-        URI uri = URI.create(full.endsWith("/") ? full.substring(0, full.length() - 1) : full);
+        // Many other APIs are configured with their version.
+        URI uri = URI.create(full.replaceFirst("/$", "").replaceFirst("^(https?://[^/]*)/v1$", "$1"));
         if (address.startsWith("unix:")
                 || uri.getHost() == null
                 || !String.valueOf(uri.getScheme()).matches("https?")) {
@@ -85,6 +86,7 @@ final class AgentRequests implements Connection {
     private static HttpClient.Builder http() {
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY) // the application's would get the token
                 .connectTimeout(TIMEOUT)
                 .executor(Background.THREADS);
     }

@@ -7,6 +7,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,7 @@ final class CallChannel implements AutoCloseable {
 
     /** Connects. No call has been sent if this throws. */
     static CallChannel open(AgentRequests agent, String path) {
-        Socket plain = new Socket();
+        Socket plain = new Socket(Proxy.NO_PROXY);
         try {
             CallChannel channel = new CallChannel(connect(plain, agent.target()), agent, path);
             channel.socket.setSoTimeout(Math.clamp(agent.idleTimeout().toMillis(), 0, Integer.MAX_VALUE));

@@ -17,18 +17,22 @@ public class MurmurException extends RuntimeException {
     private static final Set<String> REFUSALS = Set.of(
             "callee-unreachable",
             "clock",
+            "countersignatures",
             "elsewhere",
             "full",
             "identity",
             "incomplete",
             "joining",
             "leaving",
+            "no-gateway",
             "no-instance",
             "no-quorum",
             "not-admitted",
             "partial",
             "quota",
-            "uncounted");
+            "signers",
+            "uncounted",
+            "version");
 
     private final String kind;
     private final int status;

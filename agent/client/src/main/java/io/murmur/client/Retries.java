@@ -22,13 +22,23 @@ record Retries(int max) {
     /** The first pause after {@code leaving}, which is short because a job's next gateway is ready. */
     static final long MOVE_MILLIS = 25;
 
-    /** The problems that usually pass within seconds. */
+    /** The problems that usually pass within seconds, as in the table of the HTTP API's reference. */
     private static final Set<String> TRANSIENT = Set.of(
             "unreachable",
             "busy",
             "bodies",
             "events",
+            "connections",
+            "traces",
+            "watchers",
             "contended",
+            "clock",
+            "elsewhere",
+            "identity",
+            "incomplete",
+            "not-admitted",
+            "uncounted",
+            "countersignatures",
             "joining",
             "partial",
             "leaving",
@@ -66,7 +76,9 @@ record Retries(int max) {
                     unknown = e;
                 }
                 boolean isSafe = unknown == null || effect != Request.Effect.ONCE;
-                boolean mayRetry = retries < max && request.mayRetry(retries, deadline);
+                // An agent that cannot tell whether an addition has counted never will.
+                boolean isFinal = effect == Request.Effect.COUNTED && e.kind().equals("outcome-unknown");
+                boolean mayRetry = !isFinal && retries < max && request.mayRetry(retries, deadline);
                 if (!(isSafe && mayRetry && isTransient(e))) {
                     throw unknown == null ? e : new OutcomeUnknownException(unknown);
                 }
@@ -86,7 +98,7 @@ record Retries(int max) {
         return millis + ThreadLocalRandom.current().nextLong(millis / 2);
     }
 
-    private static boolean isTransient(MurmurException e) {
+    static boolean isTransient(MurmurException e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
                 return false;

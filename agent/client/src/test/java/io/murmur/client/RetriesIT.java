@@ -13,10 +13,12 @@ import io.murmur.client.common.Watch;
 import io.murmur.client.ledger.LedgerKey;
 import io.murmur.client.lock.HeldLock;
 import io.murmur.client.service.Instance;
+import io.murmur.protocol.manual.ProblemRow;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
@@ -72,12 +74,30 @@ class RetriesIT {
     }
 
     @Test
-    void aWriteIsRetriedAtItsTeamsLimitButNotAtItsQuota() {
-        script(problem(429, "team-limit"), problem(507, "quota"));
-        MurmurException refusal =
-                assertThrows(MurmurException.class, () -> client.entries().put("k", "v"));
-        assertEquals("quota", refusal.kind());
-        assertFalse(refusal.mayHaveBeenApplied());
+    void eachProblemHasTheEffectAndRetriesOfTheReference() throws Exception {
+        for (ProblemRow row : ProblemRow.all()) {
+            script(row.status() + " " + row.document());
+            MurmurException error = assertThrows(
+                    MurmurException.class, () -> client.withRetries(0).version());
+            assertEquals(row.kind(), error.kind());
+            assertEquals(!row.effect().equals("none"), error.mayHaveBeenApplied(), row.toString());
+            assertEquals(row.retry(), Retries.isTransient(error), row.toString());
+        }
+    }
+
+    @Test
+    void theApplicationsProxyAndAVersionInTheAddressAreIgnored() {
+        ProxySelector before = ProxySelector.getDefault();
+        ProxySelector.setDefault(ProxySelector.of(server.getAddress()));
+        try {
+            script(VERSION);
+            MurmurClient.at("127.0.0.1:" + server.getAddress().getPort() + "/v1")
+                    .ledger()
+                    .put("k", "v");
+            assertEquals(List.of("/v1/ledger/k"), requests); // a proxy would get the whole URL
+        } finally {
+            ProxySelector.setDefault(before);
+        }
     }
 
     @Test

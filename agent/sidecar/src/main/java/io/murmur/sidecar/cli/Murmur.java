@@ -110,7 +110,7 @@ import picocli.CommandLine.Spec;
             "0:success",
             "1:the result is negative, or the agent rejected the request",
             "2:invalid arguments or configuration",
-            "3:the agent is unreachable, or the ledger has no quorum",
+            "3:the agent is unreachable, the ledger has no quorum, or the outcome is unknown",
             "4:the output could not be written",
             "5:a call ran and failed",
             "6:a call has no response, and may have run"

@@ -2,7 +2,9 @@ package io.murmur.sidecar.api.http;
 
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The kinds of error response. Clients distinguish them by type, which never changes. */
 public enum ProblemKind {
@@ -33,7 +35,11 @@ public enum ProblemKind {
             403,
             "Browser request not allowed",
             "The request comes from a page of another site, or a page tries to write without a token."),
-    NOT_FOUND(404, "Not found", "The path, entry or member does not exist."),
+    NOT_FOUND(404, "Not found", "The entry, member or other thing that the request names does not exist."),
+    NO_PATH(
+            404,
+            "No such path",
+            "The API has no such request. The agent's address may be wrong, or its release too old."),
     FLAT(404, "This swarm has no leaders", "`swarm.topology` is `flat`."),
     NO_AUTHORITY(404, "Voting is not configured", "`security.authority` is not set."),
     NOT_AN_ISSUER(404, "The agent issues no passports", "`security.delegation` is not set, or its file is not valid."),
@@ -251,6 +257,36 @@ public enum ProblemKind {
         this.status = status;
         this.title = title;
         this.cause = when;
+    }
+
+    /** Whether a request that failed has changed anything. */
+    public enum Effect {
+        NONE,
+        POSSIBLE,
+        CERTAIN
+    }
+
+    public Effect effect() {
+        return switch (this) {
+            case COPIES, CALL_FAILED -> Effect.CERTAIN;
+            case INTERNAL, NOT_RUNNING, CALL_TIMEOUT, OUTCOME_UNKNOWN, NOT_SAVED -> Effect.POSSIBLE;
+            default -> Effect.NONE;
+        };
+    }
+
+    /** Returns whether it usually passes within seconds, so that clients repeat a request if that is safe. */
+    public boolean isRetried() {
+        return switch (this) {
+            case BUSY, BODIES, EVENTS, CONNECTIONS, TEAM_LIMIT, TRACES, WATCHERS, CONTENDED, OUTCOME_UNKNOWN -> true;
+            // A call has its own option to wait, and the signers have been waited for.
+            case NO_INSTANCE, CALLEE_UNREACHABLE, SIGNERS -> false;
+            default -> status == 503;
+        };
+    }
+
+    /** Returns the kind with a type URI, unless it is one of a later release. */
+    public static Optional<ProblemKind> ofType(String type) {
+        return Stream.of(values()).filter(kind -> kind.type().equals(type)).findFirst();
     }
 
     /** Returns the name in the manual, which is also the last part of the type. */

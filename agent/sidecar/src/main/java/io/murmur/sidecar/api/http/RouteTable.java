@@ -79,7 +79,7 @@ final class RouteTable {
         }
         request.requireRole(AccessRole.READ);
         if (found.isEmpty()) {
-            throw new ApiException(Problem.notFound("no such path: " + path));
+            throw new ApiException(ProblemKind.NO_PATH, path);
         }
         if (request.method().equals("OPTIONS")) {
             return ApiResponse.noContent().withHeader("Allow", methods(found));

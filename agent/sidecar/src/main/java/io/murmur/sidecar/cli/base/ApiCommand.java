@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 
 /** The base class of commands that call a running agent's API. */
 public abstract class ApiCommand implements Callable<Integer> {
-    private static final String DEFAULT_ADDRESS = "http://127.0.0.1:7947";
+    static final String DEFAULT_ADDRESS = "http://127.0.0.1:7947";
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -124,7 +124,7 @@ public abstract class ApiCommand implements Callable<Integer> {
     /** Returns a client for {@code address}, unless {@code --api} or {@code MURMUR_API} overrides it. */
     public Client clientAt(String address) {
         boolean overridden = spec.commandLine().getParseResult().hasMatchedOption("--api")
-                || System.getenv().containsKey("MURMUR_API");
+                || !System.getenv().getOrDefault("MURMUR_API", "").isEmpty();
         return overridden ? client() : client(address);
     }
 

@@ -53,8 +53,10 @@ public final class Client {
      * @param authorities see {@link ApiTransport#to}
      */
     public Client(String api, String token, String authorities) {
-        String address = api.contains("://") || api.startsWith(SocketTransport.SCHEME) ? api : "http://" + api;
-        this.base = address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
+        String given = api.isEmpty() ? ApiCommand.DEFAULT_ADDRESS : api;
+        String address = given.contains("://") || given.startsWith(SocketTransport.SCHEME) ? given : "http://" + given;
+        // Many other APIs are configured with their version.
+        this.base = address.replaceFirst("/$", "").replaceFirst("^(https?://[^/]*)/v1$", "$1");
         this.transport = ApiTransport.to(base, authorities);
         if (token.chars().anyMatch(character -> character <= ' ')) {
             throw new Failure(
@@ -257,7 +259,7 @@ public final class Client {
                     : new Client(SocketTransport.SCHEME + socket, "", "");
             // Behind a forwarded port, the same path may belong to another agent.
             return owner != null && owner.agentId().equals(agentId()) ? owner : null;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException | Failure e) {
             return null; // the refusal says what is needed
         }
     }

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ public final class Failure extends RuntimeException {
      */
     public Failure(Problem problem) {
         this(
-                Stream.of("no-quorum", "outcome-unknown")
+                Stream.of("no-quorum", "outcome-unknown", "no-gateway", "not-running", "internal")
                                 .anyMatch(kind -> type(kind).equals(problem.type()))
                         ? UNREACHABLE
                         : NEGATIVE,
@@ -78,6 +79,13 @@ public final class Failure extends RuntimeException {
     /** Returns whether the agent responded with this problem type. */
     public boolean is(String kind) {
         return type(kind).equals(type);
+    }
+
+    /** Returns whether repeating a harmless request is likely to succeed soon. */
+    public boolean isRetried() {
+        return isProblem()
+                ? ProblemKind.ofType(type).filter(ProblemKind::isRetried).isPresent()
+                : code == UNREACHABLE;
     }
 
     /** Records the header Retry-After, if it has a positive number of seconds. */

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -82,9 +83,15 @@ record HttpApiPage(List<Route> routes) {
 
     String problems() {
         return table(
-                "| status | kind | cause |",
+                "| status | kind | effect | retry | cause |",
                 Arrays.stream(ProblemKind.values())
-                        .map(kind -> "| %d | `%s` | %s |".formatted(kind.status, kind.label(), kind.cause)));
+                        .map(kind -> "| %d | `%s` | %s | %s | %s |"
+                                .formatted(
+                                        kind.status,
+                                        kind.label(),
+                                        kind.effect().name().toLowerCase(Locale.ROOT),
+                                        kind.isRetried() ? "yes" : "no",
+                                        kind.cause)));
     }
 
     String documents() {

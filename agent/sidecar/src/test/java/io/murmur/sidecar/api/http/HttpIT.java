@@ -73,7 +73,7 @@ class HttpIT {
             new Row("GET *", HOST, "", 400, "malformed request target"),
             // request targets
             Row.get("http://127.0.0.1:7947/v1/version", 200, "\"version\""),
-            Row.get("HTTP://localhost?x=1", 404, "no such path: /"),
+            Row.get("HTTP://localhost?x=1", 404, "no-path"),
             Row.get("http://evil.example/v1/version", 403, "api.hosts"),
             Row.get("v1/version", 400, "malformed request target"),
             Row.get("/v1/entries?prefix=a;b&limit=1", 200, "entries"),

@@ -1,10 +1,11 @@
-"""A worker in a team's job, whose gateway stops."""
+"""Programs in jobs, with real `murmur join`."""
 
 import contextlib
 import os
 import re
 import socket
 import subprocess
+import sys
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -106,3 +107,14 @@ def test_a_worker_takes_calls_at_its_next_gateway_while_it_finishes_others(tmp_p
                 declined.result()
             assert refusal.value.kind == "callee-busy"
             assert servers.processes[gateway].wait(TIMEOUT) == 0
+
+
+def test_an_mcp_server_finds_its_job_without_the_variable(tmp_path: Path) -> None:
+    with Servers(tmp_path) as servers:
+        servers.add("ada", "init")
+        find = "from murmur.mcp.job import api_of_job; print(api_of_job())"
+        script = 'echo "$MURMUR_API"; env -u MURMUR_API "$0" -c "$1"; true'
+        command = [*launcher(), "join", servers.invite("--ephemeral"), "--bind=127.0.0.1:0", "--"]
+        given, found = subprocess.check_output([*command, "sh", "-c", script, sys.executable, find], text=True).split()
+        assert found == given
+    assert subprocess.check_output([sys.executable, "-c", find], text=True) == "None\n"
