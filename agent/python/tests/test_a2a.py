@@ -39,11 +39,12 @@ class Echo(AgentExecutor):
 
 def mounted(url: str, path: str, skill: str) -> Mount:
     interface = AgentInterface(url=f"{url}{path}/rpc", protocol_binding="JSONRPC", protocol_version="1.0")
+    others = [f"research_agent-search_tool_{each}" for each in range(20 if skill == "edit" else 1)]
     card = AgentCard(
         name=skill,
-        skills=[AgentSkill(id=skill), AgentSkill(id="chat")],
+        skills=[AgentSkill(id=each) for each in (*others, skill)],
         capabilities=AgentCapabilities(streaming=True),
-        supported_interfaces=[interface],
+        supported_interfaces=[AgentInterface(url="127.0.0.1:1", protocol_binding="GRPC"), interface],
     )
     handler = DefaultRequestHandler(Echo(skill), InMemoryTaskStore(), card)
     return Mount(path, routes=[*create_agent_card_routes(card), *create_jsonrpc_routes(handler, "/rpc")])
@@ -76,11 +77,11 @@ def test_an_unchanged_server_is_found_by_skill_until_it_stops(
     with a2a_server({"": "write_poem"}) as poet, a2a_server({"/a2a/a_b": "review", "/a2a/A-b": "edit"}) as shared:
         for url in (poet, shared + "/a2a/a_b", shared + "/a2a/A-b/"):
             run(REGISTER, host, url)
-        eventually(lambda: len(caller.services.nearest("a2a").instances) == 3)
+        eventually(lambda: len(caller.services.nearest("a2a").instances) == 4)
         for skill in ("write_poem", "review", "edit"):
             assert run(ASK, caller, skill, "starlings") == f"{skill}: starlings\n"
-        chosen = {caller.services.nearest("a2a", 1, shuffle=True).instances[0].id for _ in range(70)}
-        assert len(chosen) == 3
+        chosen = {caller.services.nearest("a2a", 1, shuffle=True).instances[0].id for _ in range(100)}
+        assert len(chosen) == 4
         assert list(eventually(lambda: caller.services.find({"skills": "write_poem"}, partial=True))) == ["a2a"]
     eventually(lambda: not caller.services.nearest("a2a").instances)
     for id in chosen:
