@@ -15,7 +15,7 @@ from typing import Any, Literal, Self, TypeAlias
 from ._async.connection import AsyncConnection
 from ._async.runtime import finish
 from ._async.watch import AsyncFeed, AsyncWatch
-from ._clock import AgentClock
+from ._clock import AgentClock, Deadline
 from ._endpoint import Endpoint
 from ._parts import PartChannel, PartSender
 from ._trace import background
@@ -31,6 +31,7 @@ _MESSAGE_CHARS_MAX = 1000
 _inside: contextvars.ContextVar[object] = contextvars.ContextVar("murmur_worker", default=None)
 _running: dict["_Worker", bool] = {}  # and whether on the main thread
 _replaced: dict[signal.Signals, Any] = {}
+_signalled: list[Deadline] = []
 
 
 class _Run:
@@ -276,17 +277,22 @@ async def _thread(function: Callable[[], object]) -> Any:
 
 @contextlib.contextmanager
 def _stopped_by_signals(worker: "_Worker") -> Iterator[None]:
-    """The first signal stops all workers that are in `run`. The next one has its usual effect."""
+    """The first signal stops all workers that are in `run`. A later one has its usual effect."""
     main, process = threading.current_thread() is threading.main_thread(), os.getpid()
 
     def restore() -> None:
+        _signalled.clear()
         while _replaced:
             signal.signal(*_replaced.popitem())
 
     def stop(number: int, _: object) -> None:
-        restore()
-        if os.getpid() != process:
-            signal.raise_signal(number)  # a forked child has no workers
+        # systemd signals every process, so a wrapper such as `murmur join` repeats its SIGTERM.
+        repeats = bool(_signalled) and number == signal.SIGTERM and not _signalled[0].passed
+        if os.getpid() != process or (_signalled and not repeats):  # a forked child has no workers
+            restore()
+            signal.raise_signal(number)
+            return
+        _signalled.append(Deadline(1))
         for each in list(_running):
             each.stop()
 

@@ -1,4 +1,5 @@
 /* Runs before GraalVM's runtime, whose own errors for these cases give no advice that a user can follow. */
+#include <dirent.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -45,9 +46,40 @@ static void fill_closed_streams(void) {
     }
 }
 
+/* The runtime raises the limit, and a command should get its caller's. */
+static void save_open_files(void) {
+    struct rlimit limit;
+    char text[24];
+    if (getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+        snprintf(text, sizeof text, "%llu", (unsigned long long) limit.rlim_cur);
+        setenv("MURMUR_CALLER_OPEN_FILES", text, 0);
+    }
+}
+
+/* The runtime opens files of its own, which a command should not get. */
+static void save_descriptors(void) {
+    char *text = NULL;
+    size_t length;
+    DIR *listed = opendir("/proc/self/fd");
+    if (listed) {
+        FILE *list = open_memstream(&text, &length);
+        for (struct dirent *each; (each = readdir(listed));) {
+            if (atoi(each->d_name) != dirfd(listed)) {
+                fprintf(list, " %s ", each->d_name);
+            }
+        }
+        fclose(list);
+        closedir(listed);
+        setenv("MURMUR_CALLER_DESCRIPTORS", text, 0);
+        free(text);
+    }
+}
+
 __attribute__((constructor)) static void start(void) {
     require_cpu();
     require_address_space();
     require_working_directory();
     fill_closed_streams();
+    save_open_files();
+    save_descriptors();
 }

@@ -3,6 +3,7 @@ package io.murmur.sidecar;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.cli.base.Relaunch;
 import io.murmur.sidecar.feature.log.LastingLog;
+import io.murmur.sidecar.os.process.CommandSupervisor;
 
 /** The entry point of {@code murmur}. */
 public final class Main {
@@ -15,6 +16,10 @@ public final class Main {
             System.err.println("murmur: MURMUR_JAVA_OPTS has no effect in this image; set JDK_JAVA_OPTIONS instead");
         }
         Relaunch.startedWith(arguments);
-        System.exit(Murmur.run(arguments));
+        int code = Murmur.run(arguments);
+        if (code > 128) { // other commands start sooner without the C library
+            CommandSupervisor.passOnInterrupt(code);
+        }
+        System.exit(code);
     }
 }

@@ -30,7 +30,7 @@ class LauncherTest {
             for word; do
                 case $word in @*) grep -v '^#' "${word#@}" ;; *) echo "$word" ;; esac
             done
-            echo "charmap=$(locale charmap 2>&1)" "saved=${MURMUR_CALLER_LC_ALL-nothing}"
+            echo "charmap=$(locale charmap 2>&1)" "inherited=${JAVA_TOOL_OPTIONS-nothing}"
             """;
 
     private static Set<String> commands() {
@@ -183,15 +183,10 @@ class LauncherTest {
 
     @Test
     void startsTheJvmInUtf8WhereTheCallersLocaleIsAsciiOrMissing(@TempDir Path root) throws Exception {
-        Map<Map<String, String>, String> saved = Map.of(
-                Map.of(), "",
-                Map.of("LC_ALL", "C"), "C",
-                Map.of("LANG", "xx_YY.UTF-8"), "",
-                Map.of("LC_ALL", "xx_YY.UTF-8"), "xx_YY.UTF-8");
-        for (Map.Entry<Map<String, String>, String> caller : saved.entrySet()) {
-            List<String> words = launched(root, "get", caller.getKey());
-            assertTrue(
-                    words.containsAll(List.of("charmap=UTF-8", "saved=" + caller.getValue())), caller + ": " + words);
+        for (Map<String, String> caller : List.<Map<String, String>>of(
+                Map.of(), Map.of("LC_ALL", "C"), Map.of("LANG", "xx_YY.UTF-8"), Map.of("LC_ALL", "xx_YY.UTF-8"))) {
+            List<String> words = launched(root, "get", caller);
+            assertTrue(words.contains("charmap=UTF-8"), caller + ": " + words);
         }
     }
 
@@ -307,7 +302,8 @@ class LauncherTest {
         String named = "-XX:+UseZGC";
         for (String command : List.of("agent", "members", "sim")) {
             assertEquals(List.of(named), collectors(root, command, Map.of("MURMUR_JAVA_OPTS", "-Xmx1g " + named)));
-            assertEquals(List.of(), collectors(root, command, Map.of("JAVA_TOOL_OPTIONS", named)), "the JVM reads it");
+            assertTrue(
+                    launched(root, command, Map.of("JAVA_TOOL_OPTIONS", named)).contains("inherited=nothing"));
         }
     }
 }

@@ -160,7 +160,7 @@ public final class AgentCommand implements Callable<Integer> {
             line.getOut().flush();
             return 0;
         }
-        Config config = config(files, options);
+        Config config = config(files, options, System.getenv());
         if (check) {
             line.getOut().println(validate(config));
             return 0;
@@ -177,13 +177,16 @@ public final class AgentCommand implements Callable<Integer> {
             PrintWriter out, PrintWriter err, List<Path> files, Map<String, Setting> options, boolean devKey)
             throws InterruptedException {
         shortenNameCaches();
-        new AgentProcess(out, err, null).run(config(files, options), () -> read(files, options), devKey);
+        new AgentProcess(out, err, null)
+                .run(config(files, options, System.getenv()), () -> read(files, options, System.getenv()), devKey);
     }
 
     /** Runs an agent for as long as a job's command, and returns the exit code. */
     public static int start(PrintWriter out, PrintWriter err, List<Path> files, Map<String, Setting> options, Job job)
             throws IOException, InterruptedException {
-        return new AgentProcess(out, err, null).run(config(files, options), () -> read(files, options), job);
+        Map<String, String> environment = Job.agentEnvironment();
+        return new AgentProcess(out, err, null)
+                .run(config(files, options, environment), () -> read(files, options, environment), job);
     }
 
     /** By default the JVM caches a seed's address for 30 s, and a failed lookup for 10 s. */
@@ -266,13 +269,13 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     /** Merges the configuration file, if any, with the environment and the options. Loads the ledger if it is set. */
-    private static Config config(List<Path> files, Map<String, Setting> options) {
+    private static Config config(List<Path> files, Map<String, Setting> options, Map<String, String> environment) {
         for (Path file : files) {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 LedgerJar.load(); // a pipe can be read only once
             }
         }
-        Config config = configuration(files, options);
+        Config config = configuration(files, options, environment);
         if (config.ledger().enabled()) {
             LedgerJar.require();
         }
@@ -281,25 +284,31 @@ public final class AgentCommand implements Callable<Integer> {
 
     /** Returns the configuration that an agent would start with. Throws a {@link Failure} if it is invalid. */
     public static Config configuration(List<Path> files, Map<String, Setting> options) {
+        return configuration(files, options, System.getenv());
+    }
+
+    private static Config configuration(
+            List<Path> files, Map<String, Setting> options, Map<String, String> environment) {
         try {
-            return read(files, options);
+            return read(files, options, environment);
         } catch (ConfigException e) {
             throw invalid(e);
         }
     }
 
-    private static Config read(List<Path> files, Map<String, Setting> options) throws ConfigException {
+    private static Config read(List<Path> files, Map<String, Setting> options, Map<String, String> environment)
+            throws ConfigException {
         List<ConfigReader.Document> documents = new ArrayList<>();
         for (Path file : files) {
             documents.add(ConfigReader.Document.of(file));
         }
-        Config config = ConfigReader.read(documents, options, System.getenv());
+        Config config = ConfigReader.read(documents, options, environment);
         if (config.ephemeral() || !JoinToken.enrolsEphemeral(config.security())) {
             return config;
         }
         Map<String, Setting> ephemeral = new HashMap<>(options);
         ephemeral.put("ephemeral", new Setting("the join token", "true"));
-        return ConfigReader.read(documents, ephemeral, System.getenv());
+        return ConfigReader.read(documents, ephemeral, environment);
     }
 
     /** Validates a configuration against this machine, and returns the line to print. */

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -82,7 +81,7 @@ public final class LockCommand extends ApiCommand {
             Map<String, String> environment = ChildProcess.environment();
             environment.put("MURMUR_LOCK_TOKEN", Long.toString(permit.join().token()));
             passTrace(environment);
-            ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT, descriptors);
+            ChildProcess child = ChildProcess.startWrapped(command, environment, descriptors);
             new CommandSupervisor(child, session.lease(), watchdog).run(signals);
             requireLease(session, "the lock " + name + " is lost: ");
             return child.exitCode();
@@ -126,9 +125,7 @@ public final class LockCommand extends ApiCommand {
                 // Retrying is safe, because a holder keeps its token.
                 if (wait != null
                         || session.lease().loss(System.nanoTime()).isPresent()
-                        || (e.code() != Failure.UNREACHABLE
-                                && Stream.of("held", "leaving", "not-running", "joining")
-                                        .noneMatch(e::is))) {
+                        || !(e.isRetried() || e.is("held"))) {
                     throw e;
                 }
                 LockSupport.parkNanos(CommandSupervisor.POLL_INTERVAL.toNanos());

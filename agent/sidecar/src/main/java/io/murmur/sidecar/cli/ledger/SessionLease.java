@@ -29,6 +29,11 @@ final class SessionLease implements CommandSupervisor.Lease {
         return ttlNanos;
     }
 
+    @Override
+    public boolean awaitsStop() {
+        return true;
+    }
+
     /** Records a successful renewal. Responses may arrive in any order. */
     synchronized void renewed(long sentNanos, long nowNanos) {
         if (loss(nowNanos).isEmpty() && sentNanos - this.sentNanos > 0) {

@@ -61,11 +61,11 @@ final class EphemeralSettings {
         set("security.joinTokenFile", tokenFile == null ? "" : tokenFile.toString());
     }
 
-    Config read() throws ConfigException {
+    Config read(Map<String, String> environment) throws ConfigException {
         List<ConfigReader.Document> documents = new ArrayList<>(List.of(DEFAULTS));
         if (file != null) {
             documents.add(ConfigReader.Document.of(file));
         }
-        return ConfigReader.read(documents, options, System.getenv());
+        return ConfigReader.read(documents, options, environment);
     }
 }

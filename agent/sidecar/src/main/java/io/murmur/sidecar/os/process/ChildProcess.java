@@ -2,23 +2,28 @@ package io.murmur.sidecar.os.process;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import io.murmur.config.text.CallerLocale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** A child process that leads its own process group. */
 public final class ChildProcess {
+    private static final int WNOHANG = 1;
     private static final int WUNTRACED = 2;
+
+    /** The children whose status a thread awaits. */
+    private static final Set<Integer> AWAITED = ConcurrentHashMap.newKeySet();
 
     /** What the child's standard input, output and error are connected to. */
     public enum Streams {
@@ -51,6 +56,7 @@ public final class ChildProcess {
     private final CountDownLatch exited = new CountDownLatch(1);
     private final AtomicInteger stopSignal = new AtomicInteger();
     private volatile int exitCode = 255;
+    private volatile boolean killed;
     private volatile Runnable onChange = () -> {};
 
     static {
@@ -64,11 +70,9 @@ public final class ChildProcess {
         this.pipes = pipes;
     }
 
-    /** Returns a mutable copy of the environment, with the caller's locale restored. */
+    /** Returns a mutable copy of the environment that this process's caller gave it. */
     public static Map<String, String> environment() {
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        CallerLocale.restore(environment);
-        return environment;
+        return CallerState.environment();
     }
 
     /** Removes the variables that may hold the agent's keys and tokens, or credentials for its telemetry. */
@@ -83,12 +87,18 @@ public final class ChildProcess {
     /** Starts a command, looked up in {@code PATH}. */
     public static ChildProcess start(List<String> command, Map<String, String> environment, Streams streams)
             throws IOException {
-        return start(command, environment, streams, Descriptors.NONE);
+        return start(command, environment, streams, null);
     }
 
-    /** Likewise, and passes more descriptors. Synchronized so that no child inherits another's pipes. */
-    public static synchronized ChildProcess start(
-            List<String> command, Map<String, String> environment, Streams streams, Descriptors passed)
+    /** Starts a command in place of this process: with the streams, descriptors and limits that the caller gave it. */
+    public static ChildProcess startWrapped(List<String> command, Map<String, String> environment, Descriptors passed)
+            throws IOException {
+        return start(command, environment, Streams.INHERIT, passed);
+    }
+
+    /** Synchronized so that no child inherits another's pipes. */
+    private static synchronized ChildProcess start(
+            List<String> command, Map<String, String> environment, Streams streams, @Nullable Descriptors passed)
             throws IOException {
         List<PipeEnd> ours = new ArrayList<>();
         List<PipeEnd> theirs = new ArrayList<>();
@@ -106,6 +116,7 @@ public final class ChildProcess {
                 }
             }
             ChildProcess child = new ChildProcess(spawn.start(command, environment, passed), ours);
+            AWAITED.add(child.pid);
             Thread.ofPlatform().name("murmur-child").daemon().start(child::reap);
             return child;
         } catch (IOException e) {
@@ -123,13 +134,15 @@ public final class ChildProcess {
                 int signal = result.get(JAVA_INT, 0) & 0x7f;
                 int detail = (result.get(JAVA_INT, 0) >> 8) & 0xff;
                 if (signal != 0x7f) {
-                    exitCode = signal == 0 ? detail : 128 + signal;
+                    killed = signal != 0;
+                    exitCode = killed ? 128 + signal : detail;
                     break;
                 }
                 stopSignal.set(detail);
                 onChange.run();
             }
         } finally {
+            AWAITED.remove(pid);
             exited.countDown();
             onChange.run();
         }
@@ -146,6 +159,26 @@ public final class ChildProcess {
         }
         return changed == pid
                 || Libc.call("waitpid", pid, result.address(), WUNTRACED).asInt() == pid;
+    }
+
+    /**
+     * As PID 1, reaps the processes that have ended without a parent. Only for a process that starts all its children
+     * through this class.
+     */
+    static synchronized void reapOrphans() {
+        int waitAny = WNOHANG | 4 | 0x0100_0000; // WEXITED, and WNOWAIT, which only looks
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment info = arena.allocate(128, 8);
+            while (Libc.call("waitid", 0, 0, info.fill((byte) 0).address(), waitAny)
+                            .asInt()
+                    == 0) {
+                int ended = info.get(JAVA_INT, 16);
+                if (ended == 0 || AWAITED.contains(ended)) {
+                    return;
+                }
+                Libc.call("waitpid", ended, 0, WNOHANG);
+            }
+        }
     }
 
     /** Runs a task, on another thread, whenever the child stops or exits from now on. */
@@ -188,6 +221,11 @@ public final class ChildProcess {
     /** Returns the exit code, or 128 plus the signal number if a signal killed the child. Valid once it has exited. */
     public int exitCode() {
         return exitCode;
+    }
+
+    /** Returns whether a signal killed the child. A shell tells that from an exit with the same code. */
+    boolean diedOf(PosixSignal signal) {
+        return killed && exitCode == signal.exitCode();
     }
 
     /** Returns and clears the number of the signal that last stopped the child; 0 if there is none. */

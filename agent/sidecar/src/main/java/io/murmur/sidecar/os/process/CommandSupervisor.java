@@ -33,11 +33,19 @@ public final class CommandSupervisor {
             return false;
         }
 
+        /** Returns whether the processes that remain after a forwarded SIGTERM have unlimited time to stop. */
+        default boolean awaitsStop() {
+            return false;
+        }
+
         /** Returns how often to ask these while the command runs, which also bounds the delay of SIGQUIT. */
         default Duration pollInterval() {
             return POLL_INTERVAL;
         }
     }
+
+    /** Whether a command has chosen the exit code of SIGINT, and was not killed by it. */
+    private static volatile boolean handledInterrupt;
 
     private final ChildProcess child;
     private final ProcessGroup group;
@@ -46,10 +54,10 @@ public final class CommandSupervisor {
     private long watchdogNanos;
     private boolean watchdogGone;
 
-    /**
-     * Whether SIGTERM has been sent. It is sent once, because many programs treat a second one as a forced shutdown.
-     */
+    /** Whether all processes have got SIGTERM. They get it once, because many treat a second one as a forced shutdown. */
     private boolean terminating;
+
+    private boolean stopRequested;
 
     /** Whether the command has exited and left processes behind. They are killed at {@link #leftoversNanos}. */
     private boolean leftovers;
@@ -67,6 +75,7 @@ public final class CommandSupervisor {
     public void run(SignalQueue signals) throws InterruptedException {
         updateWatchdog();
         child.onChange(signals::wake);
+        boolean isInit = Libc.call("getpid").asInt() == 1;
         try (var _ = DeathSignal.to(group);
                 JobControl job = new JobControl(child)) {
             while (!child.hasExited() || group.isAlive()) {
@@ -82,18 +91,33 @@ public final class CommandSupervisor {
                 signals.poll(terminating ? POLL_INTERVAL : lease.pollInterval())
                         .ifPresent(signal -> forward(signal, job));
                 updateWatchdog();
+                if (isInit) {
+                    ChildProcess.reapOrphans();
+                }
             }
         } finally {
+            handledInterrupt = !child.diedOf(PosixSignal.INT);
             group.signal(PosixSignal.KILL); // Also catches a process forked while the group was being listed.
         }
     }
 
+    /** Ends this process by SIGINT if that is what its exit code means. Only then does a shell end its script. */
+    public static void passOnInterrupt(int exitCode) {
+        if (exitCode == PosixSignal.INT.exitCode() && !handledInterrupt) {
+            PosixSignal.INT.handleWith(PosixSignal.DEFAULT);
+            Libc.call("kill", Libc.call("getpid").asInt(), PosixSignal.INT.number());
+        }
+    }
+
     private void enforceDeadlines(long now) {
-        if (now - lease.killNanos() >= 0 || (leftovers && now - leftoversNanos >= 0)) {
-            group.signal(PosixSignal.KILL);
-        } else if (!terminating && (child.hasExited() || lease.loss(now).isPresent())) {
-            leftovers = child.hasExited();
+        if (child.hasExited() && !leftovers) {
+            leftovers = true;
             leftoversNanos = now + lease.ttlNanos();
+        }
+        boolean overdue = leftovers && now - leftoversNanos >= 0 && !(stopRequested && lease.awaitsStop());
+        if (overdue || now - lease.killNanos() >= 0) {
+            group.signal(PosixSignal.KILL);
+        } else if (!terminating && (leftovers || lease.loss(now).isPresent())) {
             terminate();
         }
     }
@@ -104,12 +128,13 @@ public final class CommandSupervisor {
         group.signal(PosixSignal.CONT); // A stopped process cannot handle SIGTERM until it continues.
     }
 
-    /** Signals such as SIGHUP and SIGUSR1 go to the command alone, because they would kill its children. */
+    /** A signal goes no further than without this process: a command that stops may still need its children. */
     private void forward(PosixSignal signal, JobControl job) {
+        group.findGroups();
+        stopRequested |= signal == PosixSignal.TERM;
         switch (signal) {
-            case TERM -> terminate();
             case TSTP -> job.suspend();
-            case INT, QUIT, WINCH -> group.signal(signal);
+            case INT, QUIT, WINCH -> group.signalOwn(signal);
             default -> child.signal(signal);
         }
     }

@@ -17,8 +17,14 @@ import java.util.Objects;
 public record Descriptors(Map<Integer, Path> targets) {
     static final Descriptors NONE = new Descriptors(Map.of());
 
-    /** Returns those that are open. Call it before this process opens sockets or secret files. */
+    /** Returns those that the caller has passed. Call it before this process opens sockets or secret files. */
     public static Descriptors ofCaller() {
+        Descriptors open = open();
+        open.targets.keySet().removeIf(descriptor -> !CallerState.mayHavePassed(descriptor));
+        return open;
+    }
+
+    static Descriptors open() {
         Map<Integer, Path> targets = new HashMap<>();
         for (File link : Objects.requireNonNullElse(new File("/proc/self/fd").listFiles(), new File[0])) {
             try {

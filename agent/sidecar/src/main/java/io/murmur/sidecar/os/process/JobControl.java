@@ -6,13 +6,14 @@ import java.lang.foreign.Arena;
  * Makes a child in another process group behave as part of this process's shell job.
  *
  * <p>Only the terminal's foreground group may read from it or configure it; the kernel stops any other group that
- * tries. The child is moved to the foreground only when that happens. Until then Ctrl-C reaches the calling script, and
- * a pager in the same pipeline keeps the keyboard.
+ * tries. If this process is a whole shell job, the child gets the foreground at once. Otherwise it gets it only when it is
+ * stopped for that. Until then Ctrl-C reaches the calling script, and a pager in the same pipeline keeps the keyboard.
  */
 public final class JobControl implements AutoCloseable {
     private static final int SIG_BLOCK = Libc.MAC ? 1 : 0;
     private static final int SIG_UNBLOCK = Libc.MAC ? 2 : 1;
     private static final int SIGSET_BYTES = 128;
+    private static final int SEEK_CUR = 1;
 
     private final ChildProcess child;
 
@@ -29,6 +30,31 @@ public final class JobControl implements AutoCloseable {
             this.terminal =
                     Libc.call("fopen", path, arena.allocateFrom("r").address()).value();
         }
+        if (offerTerminal()) {
+            child.group().signalOwn(PosixSignal.CONT); // it may have tried the terminal already
+        }
+    }
+
+    /** Only the child's own stops are reported, and a command such as {@code timeout} does not stop with its children. */
+    private boolean offerTerminal() {
+        boolean isWholeJob =
+                terminal != 0 && Libc.call("getpid").asInt() == ProcessGroup.own() && !isPipe(1) && !isPipe(2);
+        return isWholeJob && handOver();
+    }
+
+    private static boolean isPipe(int stream) {
+        return Libc.call("isatty", stream).asInt() == 0
+                && Libc.call("lseek", stream, 0, SEEK_CUR).value() < 0;
+    }
+
+    /** Returns false if this job is in the background. */
+    private boolean handOver() {
+        int foreground = Libc.call("tcgetpgrp", descriptor()).asInt();
+        if (foreground == ProcessGroup.own()) {
+            setForeground(child.group().id());
+            childHasTerminal = true;
+        }
+        return foreground == ProcessGroup.own() || foreground == child.group().id();
     }
 
     /** Suspends the child. {@link #followStop} then suspends this process. */
@@ -48,15 +74,14 @@ public final class JobControl implements AutoCloseable {
         if (signal == 0 || !(wantsTerminal || childHasTerminal || suspending)) {
             return false;
         }
-        if (wantsTerminal && Libc.call("tcgetpgrp", descriptor()).asInt() == ProcessGroup.own()) {
-            setForeground(child.group().id());
-            childHasTerminal = true;
+        if (wantsTerminal && handOver()) {
             return true;
         }
         boolean byTerminal = wantsTerminal || childHasTerminal; // the terminal signalled only the child's group
         takeTerminalBack();
         stop(wantsTerminal ? PosixSignal.TTIN : PosixSignal.TSTP, byTerminal);
         suspending = false;
+        var _ = offerTerminal();
         return true;
     }
 
@@ -109,6 +134,9 @@ public final class JobControl implements AutoCloseable {
     @Override
     public void close() {
         if (terminal != 0) {
+            if (childHasTerminal && child.diedOf(PosixSignal.INT)) {
+                Libc.call("kill", 0, PosixSignal.INT.number()); // Ctrl-C has reached only the child's group
+            }
             takeTerminalBack();
             Libc.call("fclose", terminal);
         }

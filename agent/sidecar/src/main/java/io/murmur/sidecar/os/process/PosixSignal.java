@@ -5,6 +5,7 @@ public enum PosixSignal {
     HUP(1, 1),
     INT(2, 2),
     QUIT(3, 3),
+    ABRT(6, 6),
     KILL(9, 9),
     USR1(10, 30),
     USR2(12, 31),
@@ -15,7 +16,12 @@ public enum PosixSignal {
     TSTP(20, 18),
     TTIN(21, 21),
     TTOU(22, 22),
-    WINCH(28, 28);
+    XCPU(24, 24),
+    VTALRM(26, 26),
+    PROF(27, 27),
+    WINCH(28, 28),
+    IO(29, 23),
+    PWR(30, 0);
 
     static final long DEFAULT = 0;
     static final long IGNORE = 1;

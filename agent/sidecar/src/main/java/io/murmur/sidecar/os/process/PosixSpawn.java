@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of {@code posix_spawnp}. The child leads a new process group, has an empty signal mask, and inherits only
@@ -29,7 +32,7 @@ final class PosixSpawn implements AutoCloseable {
     /** Large enough for the opaque types of any C library. */
     private static final int OPAQUE_BYTES = 1024;
 
-    private static final Charset CHARSET = charset();
+    static final Charset CHARSET = charset();
 
     private final Arena arena = Arena.ofConfined();
     private final long actions = opaque();
@@ -63,18 +66,18 @@ final class PosixSpawn implements AutoCloseable {
         require("posix_spawn_file_actions_adddup2", actions, end.descriptor(), stream);
     }
 
-    /** Starts a command and returns its process id. */
-    int start(List<String> command, Map<String, String> environment, Descriptors passed) throws IOException {
-        closeOtherDescriptors(passed);
+    /** Starts a command and returns its process id. With descriptors, it also gets the caller's limit of them. */
+    int start(List<String> command, Map<String, String> environment, @Nullable Descriptors passed) throws IOException {
+        closeOtherDescriptors(passed == null ? Descriptors.NONE : passed);
         require("posix_spawnattr_setsigmask", attributes, opaque()); // all zeros: the empty set
         require("posix_spawnattr_setflags", attributes, SETPGROUP | SETSIGMASK | (Libc.MAC ? MAC_CLOEXEC_DEFAULT : 0));
         MemorySegment pid = arena.allocate(JAVA_INT);
         long variables = variables(environment);
-        int error = spawn(pid, command, variables);
+        int error = spawn(pid, command, variables, passed != null);
         if (error == Libc.ENOEXEC) { // a script without #! runs in sh, as with execvp
             List<String> inShell = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$0\" \"$@\""));
             inShell.addAll(command);
-            error = spawn(pid, inShell, variables) == 0 ? 0 : error;
+            error = spawn(pid, inShell, variables, passed != null) == 0 ? 0 : error;
         }
         if (error != 0) {
             throw new ChildProcess.CannotRunException(command.getFirst(), error);
@@ -82,13 +85,15 @@ final class PosixSpawn implements AutoCloseable {
         return pid.get(JAVA_INT, 0);
     }
 
-    private int spawn(MemorySegment pid, List<String> command, long variables) throws IOException {
+    private int spawn(MemorySegment pid, List<String> command, long variables, boolean wrapped) throws IOException {
         long[] argv = new long[command.size() + 1];
         for (int i = 0; i < command.size(); i++) {
             argv[i] = string(command.get(i));
         }
-        return Libc.call("posix_spawnp", pid.address(), argv[0], actions, attributes, array(argv), variables)
-                .asInt();
+        IntSupplier spawn =
+                () -> Libc.call("posix_spawnp", pid.address(), argv[0], actions, attributes, array(argv), variables)
+                        .asInt();
+        return wrapped ? CallerState.withOpenFiles(spawn) : spawn.getAsInt();
     }
 
     private void closeOtherDescriptors(Descriptors passed) throws IOException {
@@ -96,7 +101,7 @@ final class PosixSpawn implements AutoCloseable {
             return;
         }
         boolean closesFrom = Libc.symbol(CLOSE_FROM).isPresent(); // not in musl, or glibc before 2.34
-        Descriptors open = closesFrom && passed.targets().isEmpty() ? Descriptors.NONE : Descriptors.ofCaller();
+        Descriptors open = closesFrom && passed.targets().isEmpty() ? Descriptors.NONE : Descriptors.open();
         Set<Integer> kept = open.retaining(passed).targets().keySet();
         int last = (closesFrom ? kept : open.targets().keySet()).stream().reduce(2, Math::max);
         for (int descriptor = 3; descriptor <= last; descriptor++) {
@@ -130,7 +135,7 @@ final class PosixSpawn implements AutoCloseable {
         if (text.indexOf('\0') >= 0) {
             throw new IOException("a command's arguments and variables cannot contain NUL");
         }
-        byte[] bytes = text.getBytes(CHARSET);
+        byte[] bytes = Objects.requireNonNullElse(CallerState.bytesOf(text), text.getBytes(CHARSET));
         return arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1))
                 .address();
     }

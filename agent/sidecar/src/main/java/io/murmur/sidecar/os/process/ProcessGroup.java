@@ -38,6 +38,19 @@ public final class ProcessGroup {
 
     /** Signals every process in these groups. */
     public void signal(PosixSignal signal) {
+        findGroups();
+        ids.forEach(id -> Libc.call("kill", -id, signal.number()));
+    }
+
+    /** Signals only the command's own group, as a terminal would. */
+    void signalOwn(PosixSignal signal) {
+        if (ids.contains(leader)) {
+            Libc.call("kill", -leader, signal.number());
+        }
+    }
+
+    /** Notes the groups of the present descendants, which cannot be found once their parents have exited. */
+    void findGroups() {
         forgetEmptyGroups();
         if (ids.contains(leader)) {
             ProcessHandle.of(leader).stream()
@@ -46,7 +59,6 @@ public final class ProcessGroup {
                     .filter(id -> id > 1 && id != own())
                     .forEach(ids::add);
         }
-        ids.forEach(id -> Libc.call("kill", -id, signal.number()));
     }
 
     /**

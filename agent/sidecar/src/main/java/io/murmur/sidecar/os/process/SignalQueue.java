@@ -25,7 +25,13 @@ public final class SignalQueue implements AutoCloseable {
             PosixSignal.USR2,
             PosixSignal.ALRM,
             PosixSignal.TSTP,
-            PosixSignal.WINCH);
+            PosixSignal.WINCH,
+            PosixSignal.ABRT,
+            PosixSignal.XCPU,
+            PosixSignal.VTALRM,
+            PosixSignal.PROF,
+            PosixSignal.IO,
+            PosixSignal.PWR);
     private static final long QUIT_HANDLER =
             Libc.symbol("sigignore").orElseThrow().address();
 

@@ -1,0 +1,82 @@
+package io.murmur.sidecar.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.murmur.protocol.manual.ProblemRow;
+import io.murmur.sidecar.testing.CommandRun;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the commands make of an agent's problems, and of wrong input. */
+@Timeout(120)
+class ProblemsIT {
+    @Test
+    void aWriteReportsEachProblemOnceAndTellsAnUnknownOutcomeFromARefusal() throws IOException {
+        Queue<ProblemRow> next = new ConcurrentLinkedQueue<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/v1/entries/k", exchange -> {
+            ProblemRow row = next.remove();
+            byte[] body = row.document().getBytes(UTF_8);
+            exchange.getResponseHeaders().add("Connection", "close");
+            exchange.sendResponseHeaders(row.status(), body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        try {
+            for (ProblemRow row : ProblemRow.all()) {
+                next.add(row);
+                CommandRun run =
+                        CommandRun.at("127.0.0.1:" + server.getAddress().getPort() + "/v1", "put", "k", "v");
+                // The detail of not-saved says whether it had an effect, and only `call` makes calls.
+                boolean unknown = row.effect().equals("possible") && !row.kind().matches("not-saved|call-.*");
+                String line = run.expectError(unknown || row.kind().matches("no-quorum|no-gateway") ? 3 : 1);
+                assertEquals(row.status() != 401, line.contains("Title: detail"), row + ": " + line);
+            }
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void anOversizedFileIsRefused(@TempDir Path folder) throws IOException {
+        String huge = folder.resolve("huge").toString();
+        try (RandomAccessFile sparse = new RandomAccessFile(huge, "rw")) {
+            sparse.setLength(3L << 30);
+        }
+        for (String line : List.of(
+                "put k --file",
+                "call echo --file",
+                "batch",
+                "import",
+                "members --token-file",
+                "join --no-start --token-file",
+                "agent --check-config --config")) {
+            CommandRun run = CommandRun.of((line + " " + huge).split(" ", -1));
+            assertEquals(2, run.code(), line + ": " + run.err());
+            assertTrue(run.err().matches("(?s).*(larger than|a line has over).*"), line + ": " + run.err());
+        }
+    }
+
+    @Test
+    void joinRefusesWhatItDoesNotUnderstand() {
+        String token = "murmur-join-" + "A".repeat(43) + "@127.0.0.1:1";
+        assertTrue(CommandRun.of("join", "", "--", "true").expectError(2).contains("is empty"));
+        assertTrue(CommandRun.of("join", token, "—ledger").expectError(2).contains("no part of the token"));
+        assertTrue(CommandRun.of("join", "—tag", "a=b", token).expectError(2).contains("no part of the token"));
+        assertFalse(CommandRun.of("join", "--token-file", token).expectError(2).contains("AAAA"));
+    }
+}
