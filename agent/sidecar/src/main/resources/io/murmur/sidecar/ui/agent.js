@@ -2,10 +2,21 @@
 const API = '../v1/';
 const BACKOFF_MILLIS = {first: 500, longest: 10_000};
 
+/** Longer than any request of the page waits at the agent. */
+const TIMEOUT_MILLIS = 30_000;
+/** By default, a watch has a heartbeat at least every 30 s. */
+const SILENCE_MILLIS = 65_000;
+
 let token = '';
+let clockOffsetMillis = 0;
 
 export function useToken(text) {
-  token = text;
+  token = text.replace(/[^!-~]/g, '?'); // a header cannot hold it, and the agent should be the one to refuse it
+}
+
+/** Returns the agent's time, to a second. This machine's may differ. */
+export function agentMillis() {
+  return Date.now() + clockOffsetMillis;
 }
 
 /** An error response from the agent. */
@@ -22,7 +33,10 @@ export async function request(path, options) {
   if (token) {
     headers.Authorization = 'Bearer ' + token;
   }
-  const response = await fetch(API + path, {...options, headers});
+  const response = await fetch(API + path, {...options, headers}).catch(() => {
+    throw new Error('The agent did not respond.' + (options.method ? ' It may have made the change.' : ''));
+  });
+  clockOffsetMillis = Date.parse(response.headers.get('Date')) - Date.now() || 0;
   if ((response.headers.get('Content-Type') || '').includes('problem')) {
     throw new ApiError(await response.json());
   }
@@ -41,8 +55,9 @@ function exactly(_, value, context) {
 }
 
 /** Sends a request and returns the JSON response, or null if it is empty. */
-export async function fetchJson(path, options = {}) {
-  const text = await (await request(path, options)).text();
+export async function fetchJson(path, {signal, timeoutMillis = TIMEOUT_MILLIS, ...options} = {}) {
+  const signals = [AbortSignal.timeout(timeoutMillis), signal].filter(Boolean);
+  const text = await (await request(path, {...options, signal: AbortSignal.any(signals)})).text();
   return JSON.parse(text || 'null', /":\s*-?\d{16}/.test(text) ? exactly : undefined); // a reviver is slow
 }
 
@@ -51,7 +66,8 @@ async function read(body, onEvent) {
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
   for (;;) {
-    const {done, value} = await reader.read();
+    const silence = setTimeout(() => reader.cancel().catch(() => {}), SILENCE_MILLIS);
+    const {done, value} = await reader.read().finally(() => clearTimeout(silence));
     if (done) {
       return;
     }

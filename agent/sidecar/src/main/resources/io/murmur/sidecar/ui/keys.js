@@ -27,7 +27,8 @@ export function Keys({subject: folder, query}) {
   const link = entry => html`<a class="key" href=${addressOf(entry)}>${entry.key?.slice(folder.length) || label(entry)}</a> ${
     entry.writers && html`<${Badge} text="has writers"/>`}`;
   return html`
-    <${Heading} ...${headingOf(ROOT, folder)}>${mayWrite && html`<a class="button" href=${href('new-key', folder)}>New key</a>`}<//>
+    <${Heading} ...${headingOf(ROOT, folder)}>${mayWrite ? html`<a class="button" href=${href('new-key', folder)}>New key</a>`
+      : html`<span class="faint">Read-only without a token that may write</span>`}<//>
     <${Card} id="keys">
       <${Folder} view="keys" folder=${folder} query=${query} listing=${listing} link=${link} columns=${{
         Value: brief,
@@ -53,7 +54,7 @@ async function loadLarge(wanted, {version, referenceBytes}, signal) {
   const headers = {Accept: 'application/octet-stream', 'If-Match': '"' + version + '"'};
   return request(path('entries', wanted), {headers, signal}).then(response => response.arrayBuffer()).then(
     bytes => ({value: new TextDecoder('utf-8', {fatal: true, ignoreBOM: true}).decode(bytes)}),
-    error => ({...unshown('cannot be read. ' + error.message), unavailable: true})).catch(() => unshown('is not text.'));
+    error => unshown('cannot be read. ' + error.message)).catch(() => unshown('is not text.'));
 }
 
 function Value({wanted, entry}) {
@@ -77,12 +78,16 @@ export function Entry({subject, query}) {
   const proved = useLoad(addressOf(wanted), async signal => {
     const proof = await fetchJson(path('proofs', wanted, {under: 'swarm'}), {signal});
     const known = proved.data?.content;
+    if (proof.verdict === 'present' && !proof.ended) { // the proof does not say when it ends
+      const {endsMillis, lifetime} = await fetchJson(path('entries', wanted), {signal});
+      Object.assign(proof.content, {endsMillis, lifetime});
+    }
     if (proof.content?.kind === 'reference' && !proof.ended) {
       const unchanged = known?.value !== undefined && known.reference === proof.content.reference;
       Object.assign(proof.content, unchanged ? {value: known.value} : await loadLarge(wanted, proof.content, signal));
     }
     return proof;
-  }, proof => proof.content?.unavailable === true);
+  });
   const mayWrite = useMayWrite();
   useListener('entry', ({entry}) => label(entry) === label(wanted) && proved.reload());
   return html`

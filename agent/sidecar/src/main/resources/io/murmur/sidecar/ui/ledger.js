@@ -64,7 +64,8 @@ function Sessions({sessions, locks}) {
         Agent: ({owner}) => nameLink(owner),
         TTL: ({ttlMillis}) => span(ttlMillis),
         'Listed locks': ({session}) => held(session).join(', '),
-        '': ({session}) => development && html`<span class="actions"><${Action} label="End" path=${'sessions/' + session} done=${sessions.reload}/></span>`,
+        '': ({session}) => development && html`<span class="actions"><${Action} label="End" question="End this session, and release its locks?"
+          path=${'sessions/' + session} done=${sessions.reload}/></span>`,
       }}/>
       ${all.length > PAGE && html`<p class="faint">The command lists ${number(all.length - PAGE)} more.</p>`}`}<//>
     <${Command} words=${['ledger', 'sessions']}/>

@@ -54,7 +54,7 @@ export function MemberRing({members, leader}) {
     </div>
     <ul class="legend">${pointed ? html`<li>${[pointed.name, pointed.status, pointed.zone, pointed.address].filter(Boolean).join(' · ')}</li>` : [
       counts.map(([status, count]) => count > 0 && html`<li class=${status}><b>${number(count)}</b> ${status}</li>`),
-      leader && html`<li class="leads">leader</li>`,
+      leader && html`<li class="leads">${swarm.members.get(leader)?.name} leads ${members.length > swarm.members.size && 'this agent’s group'}</li>`,
     ]}</ul>`;
 }
 
@@ -65,8 +65,8 @@ export function byStatus(members) {
 /** @param more further columns */
 export function MemberTable({members, leader, more}) {
   return html`<${Table} rows=${members} rowKey=${member => member.id} empty="No agent matches." columns=${{
-    Name: ({id, name, self}) => html`<${AgentLink} id=${id} name=${name}/> ${id === leader && html`<${Badge} text="leader"/>`} ${
-      self && html`<${Badge} text="this agent"/>`}`,
+    Name: ({id, name, self, ephemeral}) => html`<${AgentLink} id=${id} name=${name}/> ${id === leader && html`<${Badge} text="leader"/>`} ${
+      self && html`<${Badge} text="this agent"/>`} ${ephemeral && html`<${Badge} text="ephemeral"/>`}`,
     Status: ({status}) => html`<${Badge} text=${status}/>`,
     Zone: ({zone}) => zone,
     Address: ({address, relay}) => relay ? html`<${Badge} text="relayed"/> ${mono(relay)}` : mono(address),
@@ -108,7 +108,7 @@ function WholeList({members, query}) {
   const start = Math.max(0, parseInt(query.after) || 0);
   return html`
     <${HealthFilter} choices=${['live', 'suspect', 'dead']} query=${query} count=${health => having(health).length}/>
-    <${MemberTable} members=${found.slice(start, start + PAGE)} more=${MORE}/>
+    <${MemberTable} members=${found.slice(start, start + PAGE)} leader=${swarm.leader} more=${MORE}/>
     <${Pager} query=${query} next=${start + PAGE < found.length ? String(start + PAGE) : ''}/>
     <${Command} words=${['members']} options=${option('--status', LISTED.includes(query.health) && query.health)}/>`;
 }

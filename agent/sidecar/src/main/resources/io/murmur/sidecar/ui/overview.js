@@ -47,7 +47,7 @@ function Group() {
   const everyone = useEveryone()?.data?.members;
   return html`<${Card} id="members" title=${everyone ? 'Members' : 'This agent’s group'}
       aside=${html`<a href=${href('agents')}>All agents</a>`}>
-    <${MemberRing} members=${everyone ?? swarm.sorted()} leader=${everyone ? null : swarm.leader}/>
+    <${MemberRing} members=${everyone ?? swarm.sorted()} leader=${swarm.leader}/>
     <${Command} words=${['members']}/>
   <//>`;
 }

@@ -1,7 +1,10 @@
 // The state that all views share: the agent, the members of its group, an overview of the others, and a feed of changes.
 import {ApiError, fetchJson, Watch} from './agent.js';
 
-/** Health has no watch, so the page polls it about as often as a probe would. */
+/**
+ * Each beat checks the agent's health, and then reloads the view. Watches only make that sooner, so whatever they miss
+ * in a restart, a lost connection or a hidden tab is shown for at most this long.
+ */
 const BEAT_MILLIS = 5_000;
 /** The agent forgets members that left long ago. The page catches up by reloading after this many new members. */
 const NEW_MEMBERS_MAX = 1_000;
@@ -109,8 +112,8 @@ async function readMembers() {
       emit('members');
       emit('names');
     }
-    if (inTree && watching) {
-      leaderWatch.start();
+    if (inTree) {
+      readLeader();
     }
     if (overview === null) {
       readOverview();
@@ -139,6 +142,7 @@ const watch = new Watch('watch?of=all&internal=show', (name, change) => {
   if (name !== 'change') {
     refusal = null;
     readMembers();
+    emit('beat');
   } else if (change.member) {
     lastList = '';
     update(change.member);
@@ -159,14 +163,17 @@ const watch = new Watch('watch?of=all&internal=show', (name, change) => {
   }
 }, true);
 
-const leaderWatch = new Watch('leader/watch', (_, state) => {
-  leader = state.leader?.id ?? null;
-  emit('members');
-  readMembersSoon(); // the watch does not report members that a split moved to another group
-}, () => {});
+/** A watch would take a third of the six connections that two windows share. */
+async function readLeader() {
+  const id = (await fetchJson('leader').catch(() => null))?.leader?.id ?? null;
+  if (id !== leader) {
+    leader = id;
+    emit('members');
+  }
+}
 
 async function readHealth() {
-  health = await fetchJson('health/ready');
+  health = await fetchJson('health/ready', {timeoutMillis: BEAT_MILLIS});
   respondedMillis = Date.now();
   emit('state');
 }
@@ -176,31 +183,37 @@ async function beat() {
     return;
   }
   try {
-    await readHealth();
-    if (version === null) {
+    if (version === null || failure !== null || !watching) {
       await connect();
       return;
     }
-    if (failure !== null || ++beats * MEMBERS_A_BEAT >= members.size) {
+    await readHealth();
+    if (++beats * MEMBERS_A_BEAT >= members.size) {
       beats = 0;
       readMembersSoon();
     }
     readOverview();
     emit('beat');
   } catch (error) {
-    report(error);
+    disconnect(error);
   }
+}
+
+/** A connection that was cut reports nothing, so the watches start afresh once the agent responds. */
+function disconnect(error) {
+  setWatching(false);
+  report(error);
 }
 
 /** Starts the watches if the agent accepts the token, or needs none. */
 export async function connect() {
   try {
-    [version] = await Promise.all([fetchJson('version'), readHealth()]);
+    [version] = await Promise.all([fetchJson('version', {timeoutMillis: BEAT_MILLIS}), readHealth()]);
     setWatching(true);
-    report(null);
+    await readMembers();
     emit('beat');
   } catch (error) {
-    report(error);
+    disconnect(error);
   }
 }
 
@@ -210,7 +223,6 @@ export function setWatching(on) {
     watch.start();
   } else {
     watch.stop();
-    leaderWatch.stop();
   }
   emit('watching');
 }

@@ -17,17 +17,18 @@ function TracedWrite() {
   return html`<${Command} words=${['put']} operands=${['trace-example', 'hello']} options=${['--trace']}/>`;
 }
 
-function open(event) {
+function open(event, recent = []) {
   event.preventDefault();
   // A traceparent header holds an id too.
   const text = event.target.elements.trace.value.trim().toLowerCase();
-  location.hash = href('traces', /[0-9a-f]{32}/.exec(text)?.[0] ?? text);
+  location.hash = href('traces', /[0-9a-f]{32}/.exec(text)?.[0] ?? recent.find(({id}) => id.startsWith(text))?.id ?? text);
 }
 
 export function Traces() {
+  const listed = useJson('traces?limit=' + LISTED);
   return html`<${Heading} title="Traces"/>
     <${Card} id="traces" title="Recent at this agent">
-      <${Loaded} from=${useJson('traces?limit=' + LISTED)}>${({traces}) => html`
+      <${Loaded} from=${listed}>${({traces}) => html`
         <${Table} rows=${traces} rowKey=${({id}) => id} empty="This agent has no recent trace. Add --trace to a command to make one." columns=${{
           Trace: ({id, name, error}) => html`<a href=${href('traces', id)}>${shorten(name, TEXT_LENGTH_MAX)}</a> ${error && html`<${Badge} text="failed" tone="bad"/>`}`,
           Subject: ({subject}) => subject && mono(shorten(subject, TEXT_LENGTH_MAX)),
@@ -38,7 +39,7 @@ export function Traces() {
         ${traces.length === 0 && html`<${TracedWrite}/>`}
         <${Command} words=${['trace']}/>`}<//>
     <//>
-    <${Card}><form onSubmit=${open}>
+    <${Card}><form onSubmit=${event => open(event, listed.data?.traces)}>
       <label for="trace">Open any agent’s trace by its id, or by a traceparent header</label>
       <div class="row"><input id="trace" autocomplete="off" spellcheck=${false} required/><button>Open</button></div>
     </form><//>`;

@@ -39,7 +39,7 @@ export function census() {
     const {coverage, dead, deadMembers, lostGroups} = swarm.overview;
     return {live: coverage.agents, dead, listed: deadMembers, groups: coverage.groups, lost: lostGroups.length, partial: coverage.partial};
   }
-  const listed = all.filter(member => member.status === 'dead');
+  const listed = all.filter(member => member.status === 'dead' && !member.ephemeral);
   const live = all.filter(member => member.status === 'alive' || member.status === 'suspect').length;
   return {live, dead: listed.length, listed, groups: 1, lost: 0, partial: swarm.inTree};
 }

@@ -123,7 +123,7 @@ export function Value({view, subject: name, query}) {
       <${Facts} facts=${Object.fromEntries(Object.entries(columns).map(([label, cell]) => [label, cell(found)]))}/>
       ${items && html`<${Items} view=${view} name=${name} rows=${found[items]} edit=${development && edit}/>`}
       <${Pager} query=${query} next=${found.next}/>
-      ${development && view === 'counters' && html`<${Action} label="Delete" path=${path(view, name)} done=${() => location.replace(href(view))}/>`}
+      ${development && view === 'counters' && html`<${Action} label="Delete" question=${'Delete the counter ' + name + '?'} path=${path(view, name)} done=${() => location.replace(href(view))}/>`}
       <${Command} words=${[word, items ? 'list' : 'get']} operands=${[name]}/>`}<//>
     <//>
     ${development && html`<${Change} view=${view} name=${name} draft=${draft} setDraft=${setDraft}/>`}`;

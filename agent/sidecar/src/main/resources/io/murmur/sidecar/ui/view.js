@@ -93,7 +93,7 @@ function loader(load, onChange) {
 }
 
 /**
- * Watches a path while the page is visible. The swarm's own watches take two of the page's three connections, so a
+ * Watches a path while the page is visible. The swarm's own watch takes one of the page's two connections, so a
  * view may have only one.
  *
  * @param path null to watch nothing

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,10 +89,19 @@ final class SpanLabels {
         return new RecentTraceDocument(
                 trace,
                 name(longest),
-                writer == null ? subject(longest) : "a write of " + names.apply(writer),
+                writer == null ? first(SpanLabels::subject, longest, spans) : "a write of " + names.apply(writer),
                 startNanos / 1_000_000,
                 millis(endNanos - startNanos),
                 spans.size(),
-                error(longest));
+                first(SpanLabels::error, longest, spans));
+    }
+
+    /** A request's own span knows neither the service of its call nor that the call failed. */
+    private static @Nullable String first(
+            Function<BufferedSpan, @Nullable String> label, BufferedSpan outer, List<BufferedSpan> spans) {
+        return Stream.concat(Stream.of(outer), spans.stream().filter(span -> span.parent() == outer.id()))
+                .flatMap(span -> Stream.ofNullable(label.apply(span)))
+                .findFirst()
+                .orElse(null);
     }
 }

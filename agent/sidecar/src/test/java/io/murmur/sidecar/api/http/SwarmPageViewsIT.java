@@ -43,6 +43,7 @@ class SwarmPageViewsIT {
     private static final String COUNT_STREAMS = """
             {
               const original = fetch;
+              window.confirm = () => true;
               window.streams = new Set();
               window.streamsMax = 0;
               window.fetch = async (path, options) => {
@@ -86,7 +87,7 @@ class SwarmPageViewsIT {
     void thePageKeptItsLimits() throws Exception {
         assertEquals(List.of(), browser.errors());
         assertEquals(0, browser.evaluate("document.images.length").asInt(), "markup is not interpreted");
-        assertTrue(browser.evaluate("streamsMax").asInt() <= 3, "at most three watches");
+        assertTrue(browser.evaluate("streamsMax").asInt() <= 2, "two windows leave two connections for requests");
     }
 
     private static Requests requests(Agent agent) {
@@ -441,14 +442,14 @@ class SwarmPageViewsIT {
         browser.awaitText("#events .command", "murmur event --watch");
         post("/v1/events/deploy", MARKUP);
         browser.awaitText("#events tbody", "deploy" + MARKUP + "ada");
-        browser.await("streams.size === 3");
+        browser.await("streams.size === 2");
 
         setHidden(true);
         browser.await("streams.size === 0");
         post("/v1/events/meanwhile", "");
         setHidden(false);
         browser.awaitText("#events tbody", "meanwhile");
-        browser.await("streams.size === 3");
+        browser.await("streams.size === 2");
     }
 
     private void setHidden(boolean hidden) throws Exception {

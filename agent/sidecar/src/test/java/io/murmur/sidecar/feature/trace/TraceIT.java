@@ -180,7 +180,9 @@ class TraceIT {
                 rows.stream()
                         .map(row -> row.depth() + " " + row.agent() + " " + row.name())
                         .toList());
-        assertHas("^" + TRACE + " .* POST /v1/calls$", swarm.at(0, "trace").expect(0));
+        assertHas(
+                "^" + TRACE + " .* POST /v1/calls .*context$",
+                swarm.at(0, "trace").expect(0));
         assertHas("Trace " + TRACE, swarm.at(1, "trace", PARENT).expect(0));
         try (Events watch = Requests.to(swarm.agent(2)).events("/v1/watch", null)) {
             assertEquals("ready", watch.next().name());
