@@ -69,7 +69,7 @@ class TextFileTest {
         String word = "x".repeat(200_000);
         YamlReader reader = new YamlReader("file");
         assertTrue(assertThrows(ConfigException.class, () -> reader.readJson(word))
-                .getMessage()
+                .toString()
                 .contains("a line has over"));
         assertTrue(reader.readJson('"' + word + '"') instanceof Yaml.Scalar);
     }

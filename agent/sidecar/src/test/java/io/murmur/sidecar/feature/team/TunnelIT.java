@@ -232,7 +232,7 @@ class TunnelIT {
                             refused.complete(response);
                         }
                     }
-                    return refused;
+                    return true;
                 });
             }
             String detail = assertKind("team-limit", refused.get());
