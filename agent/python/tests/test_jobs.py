@@ -2,13 +2,16 @@
 
 import contextlib
 import os
+import random
 import re
+import signal
 import socket
 import subprocess
 import sys
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 import httpx
@@ -16,15 +19,16 @@ import pytest
 
 import murmur
 from support import TIMEOUT, eventually, launcher, stopping
+from test_calls import known
 
 
 def free_ports() -> int:
-    """Returns the first of three: for gossip, the API and the ledger."""
+    """Returns the first of three: for gossip, the API and the ledger. They are below those that connections take."""
     while True:
-        with contextlib.ExitStack() as stack, contextlib.suppress(OSError, OverflowError):
-            port: int = stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
-            for other in port + 1, port + 2:
-                stack.enter_context(socket.create_server(("127.0.0.1", other)))
+        with contextlib.ExitStack() as stack, contextlib.suppress(OSError):
+            port = random.randrange(30_000, 32_700, 3)
+            for each in range(port, port + 3):
+                stack.enter_context(socket.create_server(("127.0.0.1", each)))
             return port
 
 
@@ -107,6 +111,50 @@ def test_a_worker_takes_calls_at_its_next_gateway_while_it_finishes_others(tmp_p
                 declined.result()
             assert refusal.value.kind == "callee-busy"
             assert servers.processes[gateway].wait(TIMEOUT) == 0
+
+
+WORKER = """
+import subprocess, sys, murmur
+# Like the MCP SDK, it starts its tool in a session of its own. A service manager signals the tool too.
+tool = subprocess.Popen(["sh", "-c", "trap '' TERM; cat" if sys.argv[2] == "systemd" else "cat"],
+                        stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True)
+def work(call):
+    murmur.Client().entries.put(sys.argv[1], "running")
+    with murmur.Client() as client, client.entries.watch(sys.argv[1]) as changes:
+        while client.entries.get(sys.argv[1]).text != "finish":
+            changes.next()
+    return tool.communicate(call.value)[0]
+murmur.Client().calls.serve(sys.argv[1])(work).run()
+"""
+
+
+def descendants(pid: int) -> list[int]:
+    children = [int(each) for task in Path(f"/proc/{pid}/task").glob("*/children") for each in task.read_text().split()]
+    return [each for child in children for each in (child, *descendants(child))]
+
+
+def test_a_stopped_worker_finishes_its_call_with_its_tool(tmp_path: Path) -> None:
+    """STOP_ROUNDS repeats each way to stop it."""
+    keyboard, terminal = os.openpty()
+    with Servers(tmp_path) as servers, ThreadPoolExecutor() as pool:
+        servers.callback(os.close, keyboard)
+        servers.callback(os.close, terminal)
+        servers.add("ada", "init")
+        client = servers.enter_context(murmur.Client(servers.apis["ada"], timeout=TIMEOUT))
+        join = ["setsid", "--ctty", *launcher(), "join", servers.invite("--ephemeral"), "--bind=127.0.0.1:0", "--"]
+        for number, way in enumerate(["systemd", "container", "terminal"] * int(os.environ.get("STOP_ROUNDS", "1"))):
+            name = f"{way}-{number}"
+            with stopping(subprocess.Popen([*join, sys.executable, "-c", WORKER, name, way], stdin=terminal)) as job:
+                response = pool.submit(client.calls.call, name, "echo", wait=True, timeout=2 * TIMEOUT)
+                eventually(partial(client.entries.get, name))
+                if way == "terminal":
+                    os.write(keyboard, b"\x03")
+                else:
+                    for pid in [job.pid, *(descendants(job.pid) if way == "systemd" else ())]:
+                        os.kill(pid, signal.SIGTERM)
+                known(client, name, 0)
+                client.entries.put(name, "finish")
+                assert (response.result().text, job.wait(TIMEOUT)) == ("echo", 0), name
 
 
 def test_an_mcp_server_finds_its_job_without_the_variable(tmp_path: Path) -> None:

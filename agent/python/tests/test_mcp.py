@@ -204,7 +204,11 @@ async def test_only_the_claimant_can_end_a_claim(aclient: murmur.AsyncClient, na
             seen = json.dumps(await model.call(tool, **arguments))
             assert name in seen and claim["handle"] not in seen and '"token"' in seen
         assert (await model.error("finish_task", task=name, result="x")).startswith("bad-request: ")
-        for wrong in ({"handle": other["handle"]}, {"handle": "", "token": claim["token"]}, {"token": 0}):
+        for wrong in (
+            {"handle": other["handle"]},
+            {"handle": "x", "token": claim["token"]},
+            {"token": claim["token"] + 9},
+        ):
             assert (await model.error("finish_task", task=name, result="x", **wrong)).startswith("claim-lost: ")
             assert (await model.error("release_task", task=name, **wrong)).startswith("claim-lost: ")
         await model.call("finish_task", task=name, handle=claim["handle"], result="mine")

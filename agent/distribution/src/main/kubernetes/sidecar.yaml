@@ -14,6 +14,7 @@ spec:
   template:
     metadata:
       labels: {app: shop, murmur: member}
+      annotations: {cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data}
     spec:
       terminationGracePeriodSeconds: 75   # api.drain (1m) and 15 s; add the time that the application needs to stop
       securityContext:

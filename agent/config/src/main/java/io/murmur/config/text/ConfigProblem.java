@@ -10,6 +10,6 @@ package io.murmur.config.text;
 public record ConfigProblem(Yaml.Mark at, String path, String message) {
     @Override
     public String toString() {
-        return at + ": " + (path.isEmpty() ? "" : path + ": ") + message;
+        return (at + ": " + (path.isEmpty() ? "" : path + ": ") + message).replace("\n", "\\n"); // it may quote input
     }
 }

@@ -35,6 +35,12 @@ class ProblemsIT {
             exchange.getResponseBody().write(body);
             exchange.close();
         });
+        server.createContext(
+                "/v1/access",
+                exchange -> { // a command asks after a refusal of its role
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                });
         server.start();
         try {
             for (ProblemRow row : ProblemRow.all()) {

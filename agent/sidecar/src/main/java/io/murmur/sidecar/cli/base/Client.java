@@ -259,7 +259,7 @@ public final class Client {
                     : new Client(SocketTransport.SCHEME + socket, "", "");
             // Behind a forwarded port, the same path may belong to another agent.
             return owner != null && owner.agentId().equals(agentId()) ? owner : null;
-        } catch (IOException | IllegalArgumentException | Failure e) {
+        } catch (IOException | IllegalArgumentException e) {
             return null; // the refusal says what is needed
         }
     }

@@ -348,7 +348,10 @@ public final class Joining {
                 .map(seed -> Integer.toString(seed.port()))
                 .distinct()
                 .collect(Collectors.joining(" or "));
-        return (unroutable.isEmpty() ? "" : "this machine has no route to " + String.join(", ", unroutable) + "; ")
+        return (unroutable.isEmpty()
+                        ? ""
+                        : "this machine has no route to " + String.join(", ", unroutable)
+                                + ", or its firewall blocks UDP; ")
                 + "open UDP port " + ports
                 + " at the issuer, in both directions, and check that it runs with security.deliverKey."
                 + " If it is behind NAT, run `murmur invite --address PUBLIC_IP` there."
