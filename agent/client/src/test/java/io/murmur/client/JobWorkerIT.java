@@ -1,6 +1,5 @@
 package io.murmur.client;
 
-import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.client.common.Value;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.team.Tunnel;
-import io.murmur.sidecar.feature.team.TeamSwarm;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TeamSwarm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 class JobWorkerIT {
     private static MurmurClient client(Tunnel job) {
         return MurmurClient.at("127.0.0.1:" + job.address().getPort());
+    }
+
+    private static <T> Future<T> inBackground(Callable<T> task) {
+        FutureTask<T> future = new FutureTask<>(task);
+        Thread.startVirtualThread(future);
+        return future;
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.gateway.GatewayTrust;
 import io.murmur.sidecar.feature.gateway.Login;
-import io.murmur.sidecar.feature.team.TeamSwarm;
+import io.murmur.sidecar.testing.TeamSwarm;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.murmur.sidecar.feature.team;
 
 import static io.murmur.sidecar.feature.call.Calling.assertKind;
 import static io.murmur.sidecar.feature.call.Calling.inBackground;
-import static io.murmur.sidecar.feature.team.TeamSwarm.api;
-import static io.murmur.sidecar.feature.team.TeamSwarm.field;
+import static io.murmur.sidecar.testing.TeamSwarm.api;
+import static io.murmur.sidecar.testing.TeamSwarm.field;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,6 +24,7 @@ import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.call.FrameClient;
 import io.murmur.sidecar.feature.ledger.LedgerRoutes;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TeamSwarm;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -2,8 +2,8 @@ package io.murmur.sidecar.feature.team;
 
 import static io.murmur.sidecar.feature.call.Calling.assertKind;
 import static io.murmur.sidecar.feature.call.Calling.inBackground;
-import static io.murmur.sidecar.feature.team.TeamSwarm.api;
-import static io.murmur.sidecar.feature.team.TeamSwarm.field;
+import static io.murmur.sidecar.testing.TeamSwarm.api;
+import static io.murmur.sidecar.testing.TeamSwarm.field;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -27,6 +27,7 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.testing.TeamSwarm;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.feature.telemetry;
 
 import static io.murmur.sidecar.feature.call.Calling.inBackground;
-import static io.murmur.sidecar.feature.team.TeamSwarm.api;
+import static io.murmur.sidecar.testing.TeamSwarm.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -11,8 +11,8 @@ import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
-import io.murmur.sidecar.feature.team.TeamSwarm;
 import io.murmur.sidecar.testing.PlainHttp;
+import io.murmur.sidecar.testing.TeamSwarm;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.murmur.sidecar.feature.team;
+package io.murmur.sidecar.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,8 +12,6 @@ import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.gateway.GatewayDirectory;
 import io.murmur.sidecar.feature.ledger.LedgerPrefixes;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.CommandRun;
-import io.murmur.sidecar.testing.InitSwarm;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
