@@ -161,6 +161,13 @@ class WrapperTest(WorkspaceTest):
         # Shells report that code either way, and only SIGINT changes what they do next.
         self.compare(observe, lambda bare: bare | {"kill -TERM $$": 128 + signal.SIGTERM})
 
+    def test_a_missing_program_has_the_same_status(self) -> None:
+        self.assertEqual(127, self.compare(lambda wrapper: subprocess.call(["env", *wrapper, "./none"], env=BARE)))
+
+    def test_a_slow_reader_of_the_output_finishes(self) -> None:
+        script = "exec > >(sleep 0.3; cat); echo logged"
+        self.assertEqual("logged", self.compare(lambda wrapper: run(*wrapper, "bash", "-c", script)))
+
     def test_what_a_stopped_command_leaves_is_ended(self) -> None:
         # Bare, it would run on. Here it would hold a lock or a membership that nobody watches.
         script = f"{shlex.join(WRAPPED)} leftover report < <(sleep 600) & wait"

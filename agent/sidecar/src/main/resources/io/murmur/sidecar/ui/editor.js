@@ -1,7 +1,7 @@
 // Changes that the page may make: to entries with a token, and to all values under `murmur dev`.
 import {href} from './address.js';
 import {agentMillis, fetchJson, withQuery} from './agent.js';
-import {Command} from './command.js';
+import {Command, option} from './command.js';
 import {html, useJson, useRef, useState} from './view.js';
 
 /** A longer value would make the command unreadable. */
@@ -55,7 +55,7 @@ function edited(text, typed) {
 
 /** Returns the parameters with which a write keeps the end of an entry. */
 function lifetimeOf({lifetime, endsMillis} = {}) {
-  return lifetime ? {lifetime: 'ephemeral'} : {ttl: endsMillis && Math.max(1, Math.ceil((endsMillis - agentMillis()) / 1_000)) + 's'};
+  return {lifetime: lifetime && 'ephemeral', ttl: endsMillis && Math.max(1, Math.floor((endsMillis - agentMillis()) / 1_000)) + 's'};
 }
 
 /**
@@ -120,6 +120,7 @@ export function Editor({store, name, entry, fixed}) {
       ${fixed && outcome.conflict && html`<button type="button" onClick=${reopen}>Load the current value</button>`}
     </div>
     <p role="status" class=${outcome.failed ? 'bad' : ''}>${outcome.text}</p>
-    ${key && value.length <= TYPED_MAX && html`<${Command} words=${store.put} operands=${[key, value]}/>`}
+    ${key && value.length <= TYPED_MAX && html`<${Command} words=${store.put} operands=${[key, value]}
+      options=${[...option('--ttl', lifetimeOf(opened).ttl), ...(opened?.lifetime ? ['--ephemeral'] : [])]}/>`}
   </form>`;
 }

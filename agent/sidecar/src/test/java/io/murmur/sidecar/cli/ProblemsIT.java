@@ -58,6 +58,30 @@ class ProblemsIT {
     }
 
     @Test
+    void aWriteWithoutAnAgentsResponseIsNeitherASuccessNorARefusal() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/v1/entries/", exchange -> {
+            String key = exchange.getRequestURI().getPath().replace("/v1/entries/", "");
+            exchange.getResponseHeaders().add("Connection", "close");
+            if (!key.equals("lost")) {
+                exchange.sendResponseHeaders(Integer.parseInt(key), -1);
+            }
+            exchange.close();
+        });
+        server.start();
+        try {
+            String api = "127.0.0.1:" + server.getAddress().getPort();
+            assertTrue(CommandRun.at(api, "put", "lost", "v").expectError(3).contains("may have been applied"));
+            assertTrue(CommandRun.at(api, "put", "502", "v").expectError(3).contains("may have been applied"));
+            assertTrue(CommandRun.at(api, "put", "200", "v").expectError(1).contains("is this a Murmur agent?"));
+        } finally {
+            server.stop(0);
+        }
+        assertTrue(CommandRun.at("127.0.0.1:73483", "get", "k").expectError(2).contains("invalid API address"));
+        assertTrue(CommandRun.of("members", "--api", "").expectError(2).contains("--api is empty"));
+    }
+
+    @Test
     void anOversizedFileIsRefused(@TempDir Path folder) throws IOException {
         String huge = folder.resolve("huge").toString();
         try (RandomAccessFile sparse = new RandomAccessFile(huge, "rw")) {

@@ -69,6 +69,9 @@ public abstract class ApiCommand implements Callable<Integer> {
     }
 
     public Client client() {
+        if (api.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--api")) {
+            throw new Failure(Failure.MISUSE, "--api is empty");
+        }
         return client(api);
     }
 

@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketTimeoutException;
@@ -146,6 +147,9 @@ public final class Client {
     public String put(String path, byte[] value) {
         Response response = send("PUT", path, value, Map.of(), TIMEOUT);
         requireSuccess(response);
+        if (response.header("ETag").isEmpty()) {
+            throw unexpected(response.status());
+        }
         return response.header("ETag").replace("\"", "");
     }
 
@@ -311,8 +315,16 @@ public final class Client {
             Problem problem = Json.read(text(body), Problem.class);
             return new Failure(problem);
         } catch (IllegalArgumentException e) {
-            return new Failure(Failure.NEGATIVE, "unexpected HTTP status " + status + "; is this a Murmur agent?");
+            return unexpected(status);
         }
+    }
+
+    /** A proxy that fails may already have forwarded the request. */
+    private static Failure unexpected(int status) {
+        String line = "unexpected HTTP status " + status + "; is this a Murmur agent?";
+        return status < 500
+                ? new Failure(Failure.NEGATIVE, line)
+                : new Failure(Failure.UNREACHABLE, line + " A write may have been applied");
     }
 
     private Failure failure(IOException cause) {
@@ -325,11 +337,15 @@ public final class Client {
                         Failure.UNREACHABLE,
                         "TLS connection to " + base + " failed (" + tlsReason(cause)
                                 + "); use --ca to trust the CA of the agent's certificate");
-            default ->
+            case ConnectException _ ->
                 new Failure(
                         Failure.UNREACHABLE,
                         "cannot connect to an agent at " + base
                                 + "; set --api, or start it: `murmur join` restarts a member, and `murmur init` creates a swarm");
+            default ->
+                new Failure(
+                        Failure.UNREACHABLE,
+                        "the connection to the agent at " + base + " was lost, so a write may have been applied");
         };
     }
 

@@ -4,10 +4,13 @@ import io.murmur.sidecar.trust.access.TrustedCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.SocketException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -52,6 +55,7 @@ final class HttpTransport implements ApiTransport {
             TrustedCertificates.addSystemAuthorities();
         }
         if (address.getHost() == null
+                || address.getPort() > 0xFFFF
                 || !(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
             throw new IllegalArgumentException("invalid API address " + base);
         }
@@ -64,10 +68,17 @@ final class HttpTransport implements ApiTransport {
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
         connection.setReadTimeout((int) request.timeout().toMillis());
         request.headers().forEach(connection::setRequestProperty);
+        byte[] body = request.body() == null ? new byte[0] : request.body().toArray();
         if (!request.method().equals("GET")) {
-            byte[] body = request.body() == null ? new byte[0] : request.body().toArray();
             connection.setDoOutput(true);
             connection.setFixedLengthStreamingMode(body.length); // streaming mode prevents automatic retries
+        }
+        try {
+            connection.connect();
+        } catch (SocketException | UnknownHostException e) {
+            throw new ConnectException(e.getMessage());
+        }
+        if (connection.getDoOutput()) {
             try (OutputStream out = connection.getOutputStream()) {
                 out.write(body);
             }

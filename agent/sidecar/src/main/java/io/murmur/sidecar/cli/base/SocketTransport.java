@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.AccessDeniedException;
@@ -39,6 +40,8 @@ public final class SocketTransport implements ApiTransport {
         SocketChannel connection;
         try (SocketPath path = new SocketPath(file)) {
             connection = SocketChannel.open(path.address());
+        } catch (IOException e) {
+            throw new ConnectException(e.getMessage());
         }
         if (!request.timeout().isZero()) {
             var _ = new CompletableFuture<Void>()

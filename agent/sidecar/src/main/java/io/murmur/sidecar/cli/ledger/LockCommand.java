@@ -87,6 +87,8 @@ public final class LockCommand extends ApiCommand {
             return child.exitCode();
         } catch (CompletionException e) {
             throw e.getCause() instanceof Failure failure ? failure : e;
+        } catch (ChildProcess.CannotRunException e) {
+            throw new Failure(e.exitCode(), String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
         }

@@ -12,6 +12,9 @@ import java.util.Set;
 public final class CommandSupervisor {
     public static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
+    /** Lets a process that reads the command's output finish, as in {@code exec > >(tee log)}. */
+    private static final Duration LEFTOVERS_WAIT = Duration.ofSeconds(2);
+
     /** The signals that end the wait before a command starts. */
     public static final Set<PosixSignal> INTERRUPTING_SIGNALS =
             Set.of(PosixSignal.HUP, PosixSignal.INT, PosixSignal.QUIT, PosixSignal.ALRM, PosixSignal.TERM);
@@ -59,7 +62,7 @@ public final class CommandSupervisor {
 
     private boolean stopRequested;
 
-    /** Whether the command has exited and left processes behind. They are killed at {@link #leftoversNanos}. */
+    /** Whether the command has exited and left processes behind. They get SIGTERM at {@link #leftoversNanos}. */
     private boolean leftovers;
 
     private long leftoversNanos;
@@ -88,7 +91,7 @@ public final class CommandSupervisor {
                 if (resume) {
                     group.signal(PosixSignal.CONT);
                 }
-                signals.poll(terminating ? POLL_INTERVAL : lease.pollInterval())
+                signals.poll(leftovers || terminating ? POLL_INTERVAL : lease.pollInterval())
                         .ifPresent(signal -> forward(signal, job));
                 updateWatchdog();
                 if (isInit) {
@@ -112,12 +115,13 @@ public final class CommandSupervisor {
     private void enforceDeadlines(long now) {
         if (child.hasExited() && !leftovers) {
             leftovers = true;
-            leftoversNanos = now + lease.ttlNanos();
+            leftoversNanos = stopRequested ? now : now + LEFTOVERS_WAIT.toNanos();
         }
-        boolean overdue = leftovers && now - leftoversNanos >= 0 && !(stopRequested && lease.awaitsStop());
+        boolean due = leftovers && now - leftoversNanos >= 0;
+        boolean overdue = due && now - leftoversNanos >= lease.ttlNanos() && !(stopRequested && lease.awaitsStop());
         if (overdue || now - lease.killNanos() >= 0) {
             group.signal(PosixSignal.KILL);
-        } else if (!terminating && (leftovers || lease.loss(now).isPresent())) {
+        } else if (!terminating && (due || lease.loss(now).isPresent())) {
             terminate();
         }
     }
