@@ -11,6 +11,7 @@ import io.murmur.sidecar.feature.merging.MergingDocuments.OfferDocument;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -102,7 +103,7 @@ public final class ImportCommand extends TransferCommand {
         try {
             send(api -> switch (line.kind()) {
                 case "key" -> api.put(line.path() + Client.parameter("ttl", line.ttl()), line.valueBytes());
-                case "set", "map" -> isPresent(line) ? "" : api.put(line.path(), line.valueBytes());
+                case "set", "map" -> isPresent(line) ? "" : api.put(line.path(), line.valueBytes(), Map.of());
                 case "counter" -> setCounter(api, line);
                 default -> api.post(line.path(), Json.bytes(new OfferDocument(Long.parseLong(line.value()))));
             });
