@@ -372,7 +372,8 @@ class TeamsTest(WorkspaceTest):
             faults.append("a lock had two holders")
         if not load.holds or (kind == "drain" and set(load.calls) != {"200"}):
             faults.append(f"no job held the lock, or a drain has failed calls: {load.calls}")
-        print(f"seed {seed}, {kind} {name}: {len(load.written)} writes,", dict(load.additions), dict(load.calls))
+        counts = dict(load.additions), dict(load.calls)
+        print(f"seed {seed}, {kind} {name}: {len(load.written)} writes,", *counts, *faults)
         return [f"seed {seed}: {fault}" for fault in faults]
 
     def test_faults_lose_nothing(self) -> None:
