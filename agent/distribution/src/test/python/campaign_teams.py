@@ -361,11 +361,13 @@ class TeamsTest(WorkspaceTest):
                 each.result()
         faults, counted = load.faults, load.additions["counted"]
         for api in apis:
+            what = "write"
             try:
                 until(lambda api=api: all(load.has(api, write) for write in load.written[-60:]), 20)  # type: ignore[misc]
+                what = "addition"
                 until(lambda api=api: api.json("GET", f"counters/{seed}")["value"] >= counted, 20)  # type: ignore[misc]
             except AssertionError:
-                faults.append("an acknowledged write or addition is lost")
+                faults.append(f"an acknowledged {what} is lost")
         if apis[0].json("GET", f"counters/{seed}")["value"] > load.additions.total():
             faults.append("an addition has counted twice")
         if any(one[0] < other[0] and other[1] < one[2] for one in load.holds for other in load.holds):

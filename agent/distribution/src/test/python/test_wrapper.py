@@ -53,6 +53,8 @@ class WrapperTest(WorkspaceTest):
     @classmethod
     def prepare(cls) -> None:
         require_isolation()
+        for number in signal.SIGHUP, signal.SIGINT, signal.SIGQUIT:  # a background job's children would ignore these
+            cls.addClassCleanup(signal.signal, number, signal.signal(number, signal.SIG_DFL))
         murmur = os.environ.get("MURMUR_COMMANDS", "").split(":")[0] or str(cls.unpack())
         init = ["init", "--dir=server", "--bind=127.0.0.1:7956", "--api=127.0.0.1:7957", "--ledger"]
         cls.start("server", murmur, *init, env={"MURMUR_LEDGER_REPLICAS": "1"})

@@ -10,6 +10,7 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Durability;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.NotPersistedException;
+import io.murmur.sidecar.host.node.WriteLease;
 import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.os.health.Trouble;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,9 @@ public final class AgentCalls {
             if (e.getCause() instanceof Condition.Unmet unmet) {
                 Problem problem = unmet(unmet.current());
                 throw new ApiException(unmet.isInBatch() ? problem.forChange(unmet.draft()) : problem);
+            }
+            if (e.getCause() instanceof WriteLease.Expired) {
+                throw new ApiException(ProblemKind.LEAVING, "the job may have moved to another gateway; retry");
             }
             if (e.getCause() instanceof NotPersistedException unsaved) {
                 String detail = String.valueOf(unsaved.getMessage());

@@ -7,7 +7,10 @@ public interface RemoteJob {
     /** Returns whether it is about to continue at another gateway. */
     boolean isMoving();
 
-    /** Waits briefly for a sign that it has not given up on this gateway, and returns whether there is one. */
+    /** Returns whether there is a recent sign that it has not given up on this gateway. */
+    boolean isPresent();
+
+    /** Waits briefly until it {@link #isPresent}, and returns whether it is. */
     boolean awaitPresence();
 
     /** Runs a task that deletes what the job wrote. If it may have moved, that waits for its later writes. */

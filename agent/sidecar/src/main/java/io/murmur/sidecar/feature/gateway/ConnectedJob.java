@@ -111,7 +111,8 @@ public final class ConnectedJob implements RemoteJob {
         return stage == Stage.GONE || (moved && System.nanoTime() - sinceNanos < within.toNanos());
     }
 
-    private boolean isPresent() {
+    @Override
+    public boolean isPresent() {
         return System.nanoTime() - confirmedNanos < LEASE_NANOS;
     }
 

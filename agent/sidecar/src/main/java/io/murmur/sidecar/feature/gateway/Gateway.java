@@ -5,6 +5,7 @@ import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.feature.call.Workers;
@@ -33,6 +34,9 @@ public final class Gateway implements Feature {
 
     private static final long UNCOPIED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Its jobs have moved within this time, if this gateway is the one that is cut off. */
+    private static final long ALONE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** Calls at a gateway that is cut off have no response to wait for, and its jobs' locks are running out. */
     private static final Duration CUT_OFF_GRACE = Duration.ofSeconds(1);
 
@@ -46,6 +50,7 @@ public final class Gateway implements Feature {
     private final Supplier<GatewayPort> newPort;
     private volatile @Nullable GatewayPort port;
     private volatile long uncopiedNanos = System.nanoTime() - UNCOPIED_NANOS;
+    private volatile long accompaniedNanos = System.nanoTime() - ALONE_NANOS;
     private volatile String failure = "it has not opened its port";
     private GatewayPort.@Nullable Opener opener;
     private int leaderlessTicks;
@@ -96,6 +101,17 @@ public final class Gateway implements Feature {
         return stopping;
     }
 
+    /** Returns whether another lasting member is live. */
+    public boolean hasPeer() {
+        Roster roster = node.view().roster();
+        return roster.live() - roster.ephemeral() > 1;
+    }
+
+    /** Returns whether its last peer has just died, or seems to have. Its jobs may then be about to move to that one. */
+    public boolean mayBeCutOff() {
+        return !hasPeer() && node.view().roster().dead() > 0 && System.nanoTime() - accompaniedNanos < ALONE_NANOS;
+    }
+
     /** Notes that no peer has confirmed a job's write, which is the first sign of being cut off. */
     public void onUncopied() {
         uncopiedNanos = System.nanoTime();
@@ -104,6 +120,9 @@ public final class Gateway implements Feature {
 
     @Override
     public synchronized void tick() {
+        if (hasPeer()) {
+            accompaniedNanos = System.nanoTime();
+        }
         boolean wanted = ledger != null || (tokens.exist() && tokens.isIssuer());
         if (opener == null || !node.config().gateway().enabled() || (port == null && !wanted)) {
             return;
@@ -178,6 +197,7 @@ public final class Gateway implements Feature {
             return "its ledger has no leader";
         }
         boolean cutOff = System.nanoTime() - uncopiedNanos < UNCOPIED_NANOS
+                || mayBeCutOff()
                 || !node.troubles().reason(Trouble.ISOLATED).isEmpty();
         return cutOff ? "it reaches no other agent" : "";
     }

@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.team;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
@@ -12,6 +11,7 @@ import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.call.OpenCalls;
 import io.murmur.sidecar.feature.call.Workers;
 import io.murmur.sidecar.feature.gateway.Gateway;
@@ -19,6 +19,7 @@ import io.murmur.sidecar.feature.gateway.GatewayDirectory;
 import io.murmur.sidecar.host.node.Durability;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.sidecar.trust.access.Team;
 import io.murmur.sidecar.trust.security.LruMap;
 import io.murmur.telemetry.FeatureSignals;
@@ -27,7 +28,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,9 @@ public final class Copies implements Observer {
     private static final int UNCONFIRMED_MAX = 16_384;
 
     private final Map<String, Pending> byTeam = new ConcurrentHashMap<>();
-    private final Set<Long> announcing = ConcurrentHashMap.newKeySet();
+    /** The gateways with an announcement under way, and whether a write has followed it. */
+    private final Map<Long, Boolean> announcing = new ConcurrentHashMap<>();
+
     private volatile @Nullable Started started;
 
     private record Started(Node node, OpenCalls calls, GatewayDirectory directory, Gateway gateway) {}
@@ -70,7 +72,10 @@ public final class Copies implements Observer {
     }
 
     /** Must precede the write. */
-    Pending of(String team) {
+    Pending of(String team) throws ApiException {
+        if (Objects.requireNonNull(started).gateway.mayBeCutOff()) {
+            throw new ApiException(ProblemKind.LEAVING, "the job's gateway has just lost all its peers; retry");
+        }
         return byTeam.computeIfAbsent(team, _ -> new Pending());
     }
 
@@ -89,9 +94,8 @@ public final class Copies implements Observer {
     private boolean confirm(Map<Hash, Entry> unconfirmed) throws ApiException {
         Started agent = Objects.requireNonNull(started);
         List<Entry> entries = List.of(unconfirmed.values().toArray(new Entry[0]));
-        Roster roster = agent.node.view().roster();
         announce(agent);
-        if (!entries.isEmpty() && roster.live() - roster.ephemeral() > 1) {
+        if (!entries.isEmpty() && (agent.gateway.hasPeer() || agent.gateway.mayBeCutOff())) {
             long bytes = entries.stream()
                     .mapToLong(each -> each.kind() == Kind.REFERENCE ? each.referenceBytes() : 0)
                     .sum();
@@ -109,15 +113,26 @@ public final class Copies implements Observer {
     /** Nothing waits for these calls, and a gateway that does not respond has only one at a time. */
     private void announce(Started agent) {
         for (GatewayDirectory.Listing other : agent.directory.serving()) {
-            if (other.id() != agent.node.self().id() && announcing.add(other.id())) {
-                try {
-                    var _ = agent.calls
-                            .call(SERVICE, Encodings.hex(other.id()), Bytes.NONE, ANNOUNCE_TIMEOUT, FeatureSignals.NONE)
-                            .whenComplete((_, _) -> announcing.remove(other.id()));
-                } catch (ApiException e) {
-                    announcing.remove(other.id()); // this agent is stopping, and hands its writes over
-                }
+            if (other.id() != agent.node.self().id() && !announcing.merge(other.id(), false, (_, _) -> true)) {
+                announce(agent, other.id());
             }
+        }
+    }
+
+    private void announce(Started agent, long gateway) {
+        try {
+            var _ = agent.calls
+                    .call(SERVICE, Encodings.hex(gateway), Bytes.NONE, ANNOUNCE_TIMEOUT, FeatureSignals.NONE)
+                    .whenCompleteAsync(
+                            (_, _) -> {
+                                if (announcing.computeIfPresent(gateway, (_, behind) -> behind ? false : null)
+                                        != null) {
+                                    announce(agent, gateway);
+                                }
+                            },
+                            TaskThreads::start);
+        } catch (ApiException e) {
+            announcing.remove(gateway); // this agent is stopping, and hands its writes over
         }
     }
 }

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -537,7 +538,10 @@ public final class Node implements AutoCloseable {
         }
         CompletableFuture<CompletableFuture<T>> applied = new CompletableFuture<>();
         BiFunction<Agent, Long, T> bound = host.traces().bind(command);
-        NettyHost.Command<CompletableFuture<T>> write = (agent, now) -> durability.write(bound, agent, now);
+        BooleanSupplier lease = WriteLease.ofThread();
+        NettyHost.Command<CompletableFuture<T>> write = (agent, now) -> lease.getAsBoolean()
+                ? durability.write(bound, agent, now)
+                : CompletableFuture.failedFuture(new WriteLease.Expired());
         int lane = Lane.of(key, entries);
         onLoop(() -> host.write(lane, WriteWindow.units(entries, bytes), write, applied), applied);
         return applied.thenCompose(acknowledged -> {

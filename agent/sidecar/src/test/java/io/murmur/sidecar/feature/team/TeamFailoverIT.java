@@ -5,17 +5,25 @@ import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static io.murmur.sidecar.testing.TeamSwarm.api;
 import static io.murmur.sidecar.testing.TeamSwarm.field;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.HostPort;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.sidecar.api.AgentCalls;
+import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.team.Tunnel;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.call.Calling;
 import io.murmur.sidecar.feature.call.FrameClient;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.WriteLease;
+import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TeamSwarm;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -83,6 +91,35 @@ class TeamFailoverIT {
                 }
             }
         }
+    }
+
+    @Test
+    void aGatewayThatHasJustLostItsPeersAcknowledgesNoWriteAlone() throws Exception {
+        Sidecar last = swarm.servers.agent("ada");
+        Requests api = api(swarm.jobAt(last, token, "one"));
+        field(api.put("/v1/entries/k", "first"), "value");
+
+        swarm.servers.kill(List.of(swarm.servers.agent("ben"), swarm.servers.agent("cy")));
+        Eventually.until(() -> last.node().view().roster().dead() == 2);
+
+        assertKind("leaving", api.put("/v1/entries/k", "second"));
+        assertEquals("first", field(api.get("/v1/entries/k"), "value"));
+        Eventually.until(() -> api.put("/v1/entries/k", "third").statusCode() == 200);
+    }
+
+    @Test
+    void aWriteThatReachesTheEventLoopAfterItsLeaseIsNotApplied() throws Exception {
+        Thread requester = Thread.currentThread();
+        Node node = swarm.servers.agent("ada").node();
+
+        var write = WriteLease.during(
+                () -> Thread.currentThread().equals(requester),
+                () -> node.writes().put(new byte[] {'k'}, new byte[1], Scope.SWARM, Condition.NONE));
+
+        assertTrue(assertThrows(ApiException.class, () -> AgentCalls.await(write))
+                .problem()
+                .is(ProblemKind.LEAVING));
+        assertKind("not-found", swarm.operator().get("/v1/entries/k"));
     }
 
     @Test
