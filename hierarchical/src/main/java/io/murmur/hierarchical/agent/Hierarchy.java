@@ -316,7 +316,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     public boolean entersGroup(long group) {
         groups.join(group, Configuration.NONE);
         keeper().onJoined();
-        if (local.self().ephemeral()) { // its first request may follow at once, and needs the view of the tree
+        if (local.isEphemeral()) { // its first request may follow at once, and needs the view of the tree
             local.schedule(groups.settings().intervalNanos() / 20, Timer.token(TimerKinds.EXPEDITED, 0));
         }
         return true;

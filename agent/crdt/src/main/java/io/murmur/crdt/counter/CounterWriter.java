@@ -163,7 +163,7 @@ public final class CounterWriter {
         boolean connected = agent.sync().isInSync()
                 && (local.roster().isMixed()
                         || (local.roster().dead() == 0 && !agent.extension().isPartitioned()));
-        return local.self().ephemeral() && connected && closeMillis <= endMillis
+        return local.isEphemeral() && connected && closeMillis <= endMillis
                 ? Share.closingAt(closeMillis, endMillis, local.nonce())
                 : new Share(endMillis, local.id(), local.nonce(), Total.ZERO, List.of());
     }

@@ -78,7 +78,7 @@ final class ExpiryRecordBuilder {
     /** Returns how long an entry stays if its owner dies now. It grows with the entry's age, so renewals become rare. */
     private long keptMillis(Entry entry) {
         long ageMillis = local.wallMillis() - Version.millis(entry.version());
-        long wanted = local.self().ephemeral() ? Math.max(KEPT_MILLIS_MIN, ageMillis / 2) : Long.MAX_VALUE;
+        long wanted = local.isEphemeral() ? Math.max(KEPT_MILLIS_MIN, ageMillis / 2) : Long.MAX_VALUE;
         return Math.min(wanted, retentionMillis / 2);
     }
 

@@ -67,7 +67,7 @@ public final class Deletions implements DeletionPolicy {
      * agent the tombstones that an absent one lacks.
      */
     private boolean mayAdopt(long watermark, long sender) {
-        return local.self().ephemeral()
+        return local.isEphemeral()
                 || !gossip.sync().isAbsenceKnown()
                 || gossip.sync().isReturning()
                 || Version.millis(watermark) <= settlement.deliveredMillis()

@@ -127,7 +127,7 @@ final class Retention {
         if (pressure == Pressure.NEARLY_FULL && gossip.sync().isAbsenceKnown()) {
             local.observe(new CollectionEvent.KeptForAbsent());
         }
-        if (local.self().ephemeral() && LastingMembers.exist(local, gossip.extension())) {
+        if (local.isEphemeral() && LastingMembers.exist(local, gossip.extension())) {
             return; // it follows their watermark
         }
         int collectable = collectable();
@@ -151,7 +151,7 @@ final class Retention {
         long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
         if (settlement.isConnectedFor(waitMillis * NANOS_PER_MILLI)
                 && !gossip.sync().isReturning()
-                && !local.self().ephemeral()) {
+                && !local.isEphemeral()) {
             long completeMillis = Math.min(local.wallMillis(), gossip.sync().completeMillis());
             gossip.extension().onConnected(completeMillis - waitMillis, waitMillis);
         } else if (settlement.isAloneFor(waitMillis * NANOS_PER_MILLI)

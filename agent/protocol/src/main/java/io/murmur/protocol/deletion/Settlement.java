@@ -152,7 +152,7 @@ final class Settlement {
     /** Returns whether this lasting agent is the whole swarm, and has missed nobody for some time. */
     boolean isAloneFor(long nanos) {
         return local.peers() == 0
-                && !local.self().ephemeral()
+                && !local.isEphemeral()
                 && !gossip.extension().hasOtherGroups()
                 && isRunningFor(nanos)
                 && local.nowNanos() - absentNanos >= nanos;

@@ -71,7 +71,7 @@ public final class Confirmations {
 
     /** Likewise waits for one saved copy of everything that this agent has written. */
     public void confirmAll(long number) {
-        if (local.self().ephemeral()) {
+        if (local.isEphemeral()) {
             confirm(number, unsaved.list(), 1, TIMEOUT_NANOS);
             return;
         }

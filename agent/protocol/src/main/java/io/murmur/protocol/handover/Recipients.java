@@ -104,7 +104,7 @@ final class Recipients {
     /** Returns whether an agent is a job, whose entries of a scope are safe only once a lasting peer has saved them. */
     static boolean needsLasting(Gossip gossip, Scope scope) {
         AgentContext local = gossip.local();
-        if (!local.self().ephemeral() || scope == Scope.AGENT) {
+        if (!local.isEphemeral() || scope == Scope.AGENT) {
             return false;
         }
         if (local.lifecycle() == Lifecycle.JOINING) {
@@ -121,9 +121,8 @@ final class Recipients {
         if (local.lifecycle().leaving()) {
             return;
         }
-        boolean cutOff = local.lifecycle() == Lifecycle.JOINING
-                || gossip.sync().isAbsenceKnown()
-                || local.self().ephemeral();
+        boolean cutOff =
+                local.lifecycle() == Lifecycle.JOINING || gossip.sync().isAbsenceKnown() || local.isEphemeral();
         seeds = cutOff ? membership.discovery().seeds() : List.of();
         absent.clear();
         absent.addAll(gossip.extension().links().lostPeers());
@@ -139,7 +138,7 @@ final class Recipients {
 
     private List<Recipient> all(Scope scope, int copies, Predicate<Recipient> eligible) {
         List<Recipient> all = new ArrayList<>();
-        boolean takesJobs = local.self().ephemeral() && !needsLasting(gossip, scope);
+        boolean takesJobs = local.isEphemeral() && !needsLasting(gossip, scope);
         local.roster().forEach(member -> {
             if (!member.isGone() && (takesJobs || !member.ephemeral())) {
                 add(all, member.id(), member.address(), member.isAbsent() ? DEAD_PENALTY : 0);
@@ -147,7 +146,7 @@ final class Recipients {
         });
         if (scope == Scope.SWARM || !gossip.extension().formsGroups()) {
             // other groups may have only jobs too
-            seeds.forEach(seed -> add(all, 0, seed, local.self().ephemeral() ? 1 : REMOTE_PENALTY));
+            seeds.forEach(seed -> add(all, 0, seed, local.isEphemeral() ? 1 : REMOTE_PENALTY));
         }
         all.removeIf(eligible.negate());
         if (scope == Scope.SWARM && all.stream().allMatch(member -> member.rank() >= REMOTE_PENALTY)) {

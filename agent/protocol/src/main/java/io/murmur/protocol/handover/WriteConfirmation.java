@@ -96,7 +96,7 @@ final class WriteConfirmation extends Confirmation {
     /** A job waits for a server that restarts, and further copies for members that join. */
     @Override
     boolean givesUp(Task task) {
-        hasNoPeer |= copies == 1 && (!task.refusers.isEmpty() || !local.self().ephemeral());
+        hasNoPeer |= copies == 1 && (!task.refusers.isEmpty() || !local.isEphemeral());
         return hasNoPeer;
     }
 

@@ -114,13 +114,13 @@ public final class ClockSkew {
     /** Records the wall-clock timestamp of a member's datagram. */
     public void onTimestamp(Extension extension, long member, Address source, long millis) {
         if (timestamps.size == 1
-                && local.self().ephemeral()
+                && local.isEphemeral()
                 && !LastingMembers.contains(local, extension, timestamps.members[0])
                 && LastingMembers.contains(local, extension, member)) {
             timestamps.remove(0); // that seed may be a job too
         }
         // The first to respond is a seed. A job that it sends to a group of jobs may hear from no other lasting member.
-        boolean first = timestamps.size == 0 && local.self().ephemeral();
+        boolean first = timestamps.size == 0 && local.isEphemeral();
         boolean joining = local.lifecycle() == Lifecycle.JOINING;
         if (first
                 || (joining
@@ -142,7 +142,7 @@ public final class ClockSkew {
 
     private void countClocks(Extension extension) {
         boolean exist = LastingMembers.exist(local, extension);
-        defers = local.self().ephemeral() && (exist || local.lifecycle() == Lifecycle.JOINING);
+        defers = local.isEphemeral() && (exist || local.lifecycle() == Lifecycle.JOINING);
         long others = exist ? LastingMembers.peers(local) : local.peers();
         if (others < 2 && extension.hasOtherGroups()) {
             others += extension

@@ -23,9 +23,7 @@ public final class LastingMembers {
     /** Returns the number of live lasting members of the roster, other than this agent. */
     public static int peers(AgentContext local) {
         Roster roster = local.roster();
-        return roster.live()
-                - roster.ephemeral()
-                - (roster.isLive(local.id()) && !local.self().ephemeral() ? 1 : 0);
+        return roster.live() - roster.ephemeral() - (roster.isLive(local.id()) && !local.isEphemeral() ? 1 : 0);
     }
 
     /**
@@ -35,7 +33,7 @@ public final class LastingMembers {
     public static boolean exist(AgentContext local, Extension extension) {
         Roster roster = local.roster();
         local.knowsLasting = local.knowsLasting
-                || !local.self().ephemeral()
+                || !local.isEphemeral()
                 || roster.live() + roster.dead() > roster.ephemeral()
                 || extension.lastingLeaders().findAny().isPresent();
         return local.knowsLasting || !extension.isOnlyGroup();

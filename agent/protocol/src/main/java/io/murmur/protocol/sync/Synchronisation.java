@@ -301,7 +301,7 @@ public final class Synchronisation {
 
     /** Returns whether this agent is ephemeral, and its writes are safe only at agents that are not. */
     public boolean reliesOnLasting() {
-        return local.self().ephemeral()
+        return local.isEphemeral()
                 && (metLasting || !extension.isOnlyGroup() || local.roster().any(member -> !member.ephemeral()));
     }
 
@@ -492,13 +492,13 @@ public final class Synchronisation {
             requestHistory(returning, peer, true);
         }
         agreedNanos = local.nowNanos();
-        if (local.self().ephemeral()
+        if (local.isEphemeral()
                 && local.roster().isLive(peer)
                 && !local.roster().isEphemeral(peer)) {
             metLasting = true;
         }
         onlyLasting =
-                local.peers() == local.roster().ephemeral() && !local.self().ephemeral() && !extension.hasOtherGroups();
+                local.peers() == local.roster().ephemeral() && !local.isEphemeral() && !extension.hasOtherGroups();
         // After a partition, the other peers may still lack old deletions, which must not be collected yet.
         if (!isIncomplete() && local.nowNanos() - overdueNanos >= SPREAD_NANOS) {
             missedMillis = Long.MAX_VALUE;
@@ -513,7 +513,7 @@ public final class Synchronisation {
     private void shareTogether(Returning away, long millis) {
         away.togetherMillis = away.togetherMillis == 0 || isAbsent() ? millis : away.togetherMillis;
         boolean most = local.roster().live()
-                        - (local.self().ephemeral() ? 0 : local.roster().ephemeral())
+                        - (local.isEphemeral() ? 0 : local.roster().ephemeral())
                 > local.roster().dead() + AwaitedMembers.list(local).size();
         boolean changed = sharedMillis() <= Version.millis(local.clock().last());
         if (most && changed && !isIncomplete() && !earlier.periods().isEmpty() && !local.isRejoining()) {

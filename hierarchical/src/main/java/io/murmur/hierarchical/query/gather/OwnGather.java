@@ -79,7 +79,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
     /** A new member's own answer would be partial, and a job may end before it is not. */
     private boolean delegates(Descriptor group) {
         return failure == null
-                && context.local().self().ephemeral()
+                && context.local().isEphemeral()
                 && !group.nodes().isEmpty()
                 && context.gaps(0).changing();
     }

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 record EphemeralMembers(AgentContext local, LocalGroups groups, int level) {
     boolean contains(long member) {
         if (member == local.id()) {
-            return local.self().ephemeral();
+            return local.isEphemeral();
         }
         return level == 0 ? local.roster().isEphemeral(member) : ids().anyMatch(id -> id == member);
     }
@@ -22,7 +22,7 @@ record EphemeralMembers(AgentContext local, LocalGroups groups, int level) {
     boolean exist() {
         return level == 0
                 ? local.roster().ephemeral() > 0
-                : local.self().ephemeral() || ids().findAny().isPresent();
+                : local.isEphemeral() || ids().findAny().isPresent();
     }
 
     LongStream ids() {

@@ -42,7 +42,7 @@ public final class TieBreakers {
         if (level == 0
                 || !isAncestor(level, unit)
                 || groups.of(unit) != null
-                || (local.self().ephemeral() && !isEphemeral(level))
+                || (local.isEphemeral() && !isEphemeral(level))
                 || groups.store().isFailing()
                 || local.lifecycle().leaving()) {
             return false;

@@ -119,7 +119,7 @@ final class Refounding {
         if (group.isDiskFailing()) {
             return false; // it could not vote for itself
         }
-        if (local.self().ephemeral() && local.roster().any(peer -> !peer.ephemeral() && !peer.isGone())) {
+        if (local.isEphemeral() && local.roster().any(peer -> !peer.ephemeral() && !peer.isGone())) {
             return false; // its tree would cost the lasting members a generation, if only it was cut off
         }
         long leaderlessNanos = group.leaderlessNanos();
@@ -136,7 +136,7 @@ final class Refounding {
     private long rank() {
         boolean few = hearsFew();
         return survivors(local).stream()
-                .filter(peer -> peer.ephemeral() == local.self().ephemeral())
+                .filter(peer -> peer.ephemeral() == local.isEphemeral())
                 .filter(peer -> Long.compareUnsigned(peer.id(), local.id()) < 0 && (!few || heard.contains(peer.id())))
                 .count();
     }

@@ -72,7 +72,7 @@ public final class LeaderDirectory {
         boolean same = known != null
                 && known.group() == membership.group()
                 && known.term() == term
-                && known.isEphemeral() == local.self().ephemeral()
+                && known.isEphemeral() == local.isEphemeral()
                 && known.nodes().equals(nodes)
                 && known.zone().equals(zone);
         if (!same) {
@@ -80,7 +80,7 @@ public final class LeaderDirectory {
                     ? known.number() + 1
                     : 1;
             Descriptor next = new Descriptor(membership.group(), membership.level(), term, number, nodes, zone);
-            groups.tree(groups.tree().with(local.self().ephemeral() ? next.asEphemeral() : next));
+            groups.tree(groups.tree().with(local.isEphemeral() ? next.asEphemeral() : next));
         }
         if (membership.level() > 0) {
             Directory directory = groups.tree().directory(membership.level());

@@ -268,7 +268,7 @@ public final class Reports {
      * it yet, and would reject its report.
      */
     private @Nullable Member peer(boolean late) {
-        return !late && local.self().ephemeral() && local.roster().isMixed()
+        return !late && local.isEphemeral() && local.roster().isMixed()
                 ? local.roster().firstLasting()
                 : local.randomPeer();
     }

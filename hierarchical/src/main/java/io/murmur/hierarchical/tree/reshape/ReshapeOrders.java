@@ -78,8 +78,7 @@ public final class ReshapeOrders {
         queue.schedule();
         LocalGroup membership = groups.of(order.group());
         // beside ephemeral members the founders are few, and none can be spared
-        boolean founds =
-                membership != null && membership.isMixed() && !local.self().ephemeral();
+        boolean founds = membership != null && membership.isMixed() && !local.isEphemeral();
         if (order.founders().size() == 0 ? !founds : isFor(order)) {
             applySide(order);
         }

@@ -78,7 +78,7 @@ final class SeatOffers {
         }
         Stream<Descriptor> others = IntStream.range(0, directory.size()).mapToObj(directory::at);
         return Stream.concat(tree.chain().subList(0, level).reversed().stream(), others)
-                .filter(group -> !group.isEphemeral() || local.self().ephemeral())
+                .filter(group -> !group.isEphemeral() || local.isEphemeral())
                 .flatMap(group -> group.nodes().stream())
                 .filter(node -> node.id() != local.id() && !directory.isLedBy(node.id()) && !isDown(node.id()))
                 .distinct()
