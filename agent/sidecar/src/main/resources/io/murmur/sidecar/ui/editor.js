@@ -2,7 +2,7 @@
 import {href} from './address.js';
 import {agentMillis, fetchJson, withQuery} from './agent.js';
 import {Command, option} from './command.js';
-import {html, useJson, useRef, useState} from './view.js';
+import {html, useJson, useLayoutEffect, useRef, useState} from './view.js';
 
 /** A longer value would make the command unreadable. */
 const TYPED_MAX = 200;
@@ -69,6 +69,12 @@ export function Editor({store, name, entry, fixed}) {
   const [value, setValue] = useState(entry?.value ?? '');
   const [outcome, setOutcome] = useState({});
   const sending = useRef(false);
+  const typed = useRef(false);
+  useLayoutEffect(() => {
+    if (fixed && !typed.current) {
+      load();
+    }
+  }, [entry?.version]);
 
   /** Replaces only what the user saw: the version that was opened, or no entry. */
   async function send(method, body, done) {
@@ -80,6 +86,7 @@ export function Editor({store, name, entry, fixed}) {
     try {
       const path = withQuery(store.path + '/' + encodeURIComponent(key), method === 'PUT' ? lifetimeOf(opened) : {});
       const written = await fetchJson(path, {method, body, headers});
+      typed.current = false;
       setOpened(method === 'PUT' ? written : undefined);
       setOutcome({text: done});
       if (!fixed) {
@@ -94,6 +101,7 @@ export function Editor({store, name, entry, fixed}) {
   }
 
   function edit(event) {
+    typed.current = true;
     setValue(edited(value, event.target.value));
     setOutcome(outcome.failed ? outcome : {});
   }
@@ -103,9 +111,14 @@ export function Editor({store, name, entry, fixed}) {
     send('PUT', value, 'Written.');
   }
 
-  function reopen() {
+  function load() {
+    typed.current = false;
     setOpened(entry);
     setValue(entry?.value ?? '');
+  }
+
+  function reopen() {
+    load();
     setOutcome({});
   }
 

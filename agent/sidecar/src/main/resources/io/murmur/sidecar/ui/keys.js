@@ -99,7 +99,7 @@ export function Entry({subject, query}) {
           ${entry ? html`<${Value} wanted=${wanted} entry=${entry}/>` : html`<p class="empty">This key has no value.</p>`}
         <//>
         <${Card} id="proof" title="Proof">
-          <${Facts} facts=${{Verdict: proof.verdict + ' under the swarm root', Size: plural(proof.proofBytes, 'byte'), 'Swarm root': mono(proof.root)}}/>
+          <${Facts} facts=${{Verdict: proof.verdict + ' under the swarm root' + (proof.ended ? ', but it has ended' : ''), Size: plural(proof.proofBytes, 'byte'), 'Swarm root': mono(proof.root)}}/>
           <p class="faint">This is the agent's claim, which the command below verifies. All agents that are in sync have this root. To avoid trusting one agent, get the root from another with <code>murmur health</code>, and pass it as <code>--root</code>.</p>
           <${Command} ...${commandFor('proof', wanted, '--verify', '--under', 'swarm')}/>
         <//>

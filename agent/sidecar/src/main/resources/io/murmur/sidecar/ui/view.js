@@ -9,8 +9,9 @@ export {useLayoutEffect, useRef, useState};
 export const html = htm.bind(h);
 
 const RELOAD_MILLIS = 500;
-/** A slow request is repeated less often, so that the page takes at most a fifth of one connection. */
+/** A slow request is repeated less often. The pause is bounded, because the view is out of date meanwhile. */
 const RELOAD_FACTOR = 4;
+const RELOAD_MILLIS_MAX = 2_000;
 /** Only a restart of the agent resolves these problems. */
 const DISABLED = ['flat', 'no-ledger', 'no-authority', 'no-traces'];
 
@@ -83,7 +84,7 @@ function loader(load, onChange) {
       Object.assign(state, await load(closed.signal).then(
         data => ({data, error: null}), error => ({data: error.status === 404 ? undefined : state.data, error})));
       onChange();
-      const millis = state.error ? 0 : RELOAD_FACTOR * (performance.now() - start);
+      const millis = state.error ? 0 : Math.min(RELOAD_MILLIS_MAX, RELOAD_FACTOR * (performance.now() - start));
       await new Promise(resolve => setTimeout(resolve, Math.max(RELOAD_MILLIS, millis)));
     }
     running = false;
