@@ -207,6 +207,16 @@ class WrapperTest(WorkspaceTest):
 
         self.assertIn("typed", self.compare(observe))
 
+    def test_a_killed_command_leaves_the_terminal_as_it_was(self) -> None:
+        def observe(wrapper: list[str]) -> Counter[str]:
+            with self.terminal() as press:
+                press(shlex.join([*wrapper, "sh", "-c", "stty -echo; kill -9 $$"]) + "\n")
+                press("stty -a | tr ' ' '\\n' | grep -xE -- '-?echo' >>report; echo done >>report\n")
+                self.await_report("done")
+            return self.reported()
+
+        self.assertIn("echo", self.compare(observe))
+
     def test_ctrl_c_ends_a_script(self) -> None:
         def observe(wrapper: list[str]) -> list[Counter[str]]:
             reports = []

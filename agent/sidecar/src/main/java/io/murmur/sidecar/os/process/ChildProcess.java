@@ -224,6 +224,10 @@ public final class ChildProcess {
     }
 
     /** Returns whether a signal killed the child. A shell tells that from an exit with the same code. */
+    boolean diedOfSignal() {
+        return killed;
+    }
+
     boolean diedOf(PosixSignal signal) {
         return killed && exitCode == signal.exitCode();
     }

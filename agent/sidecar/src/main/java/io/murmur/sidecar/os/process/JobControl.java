@@ -1,6 +1,8 @@
 package io.murmur.sidecar.os.process;
 
 import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a child in another process group behave as part of this process's shell job.
@@ -14,11 +16,16 @@ public final class JobControl implements AutoCloseable {
     private static final int SIG_UNBLOCK = Libc.MAC ? 2 : 1;
     private static final int SIGSET_BYTES = 128;
     private static final int SEEK_CUR = 1;
+    private static final int TERMIOS_BYTES = 128;
+    private static final int TCSANOW = 0;
 
     private final ChildProcess child;
 
     /** The {@code FILE} of the controlling terminal, or 0 if there is none. */
     private final long terminal;
+
+    /** The terminal's modes from before the child first had it. */
+    private @Nullable MemorySegment modes;
 
     private boolean childHasTerminal;
     private boolean suspending;
@@ -51,6 +58,10 @@ public final class JobControl implements AutoCloseable {
     private boolean handOver() {
         int foreground = Libc.call("tcgetpgrp", descriptor()).asInt();
         if (foreground == ProcessGroup.own()) {
+            if (modes == null) {
+                modes = Arena.global().allocate(TERMIOS_BYTES, 8);
+                Libc.call("tcgetattr", descriptor(), modes.address());
+            }
             setForeground(child.group().id());
             childHasTerminal = true;
         }
@@ -137,7 +148,15 @@ public final class JobControl implements AutoCloseable {
             if (childHasTerminal && child.diedOf(PosixSignal.INT)) {
                 Libc.call("kill", 0, PosixSignal.INT.number()); // Ctrl-C has reached only the child's group
             }
+            boolean restores = childHasTerminal && child.diedOfSignal();
             takeTerminalBack();
+            if (restores && modes != null) { // a shell does this only if its own child is killed
+                long saved = modes.address();
+                withHandler(
+                        PosixSignal.TTOU,
+                        PosixSignal.IGNORE,
+                        () -> Libc.call("tcsetattr", descriptor(), TCSANOW, saved));
+            }
             Libc.call("fclose", terminal);
         }
     }
