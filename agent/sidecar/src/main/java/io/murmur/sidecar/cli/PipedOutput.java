@@ -12,15 +12,10 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Runs a command whose output file is {@code -}. Standard output has only that file, and the report goes to standard error. */
 final class PipedOutput {
-    /** The output files, besides {@code --out FILE}. */
-    private static final Set<String> FILES =
-            Set.of("murmur voters --support", "murmur ledger backup FILE", "murmur ledger recover FILE");
-
     /** These are read again later, and must be files. */
     private static final Set<String> KEPT =
             Set.of("murmur init --key", "murmur token --file", "murmur ca rotate --new");
@@ -29,8 +24,9 @@ final class PipedOutput {
 
     static int run(ParseResult root, IntSupplier command, Output out, Output err) {
         ParseResult parsed = root.asCommandLineList().getLast().getParseResult();
+        OutputArguments.refuseOverwrites(parsed);
         List<ArgSpec> piped = parsed.matchedArgs().stream()
-                .filter(argument -> PipedFile.NAME.equals(argument.getValue()) && isOutput(argument, parsed))
+                .filter(argument -> PipedFile.NAME.equals(argument.getValue()) && isPiped(argument, parsed))
                 .distinct()
                 .toList();
         if (piped.isEmpty()) {
@@ -53,13 +49,12 @@ final class PipedOutput {
         }
     }
 
-    private static boolean isOutput(ArgSpec argument, ParseResult parsed) {
-        String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
-        String qualified = parsed.commandSpec().qualifiedName() + " " + name;
-        boolean isOut = name.equals("--out");
-        if (KEPT.contains(qualified) || argument.paramLabel().equals("DIR")) {
+    private static boolean isPiped(ArgSpec argument, ParseResult parsed) {
+        String name = OutputArguments.name(argument);
+        if (KEPT.contains(parsed.commandSpec().qualifiedName() + " " + name)
+                || argument.paramLabel().equals("DIR")) {
             throw new Failure(Failure.MISUSE, name + " needs a path, not standard output; for that name, write ./-");
         }
-        return isOut || (FILES.contains(qualified) && !parsed.hasMatchedOption("--verify"));
+        return OutputArguments.isOutput(argument, parsed);
     }
 }

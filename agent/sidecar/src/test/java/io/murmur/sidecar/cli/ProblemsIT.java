@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
@@ -79,6 +80,20 @@ class ProblemsIT {
         }
         assertTrue(CommandRun.at("127.0.0.1:73483", "get", "k").expectError(2).contains("invalid API address"));
         assertTrue(CommandRun.of("members", "--api", "").expectError(2).contains("--api is empty"));
+    }
+
+    @Test
+    void aTokenFileIsNeitherOverwrittenNorEmpty(@TempDir Path folder) throws IOException {
+        String file = Files.writeString(folder.resolve("token"), "secret").toString();
+        String alias = folder + "/./token";
+        for (String line : List.of("proof k --signers 1 --out", "revocations --out", "ledger backup")) {
+            String[] words = (line + " " + alias + " --token-file " + file).split(" ", -1);
+            assertTrue(CommandRun.at("127.0.0.1:1", words).expectError(2).contains("would overwrite"), line);
+        }
+        Files.writeString(Path.of(file), "\n");
+        assertTrue(CommandRun.at("127.0.0.1:1", "get", "k", "--token-file", file)
+                .expectError(2)
+                .contains("has no token"));
     }
 
     @Test

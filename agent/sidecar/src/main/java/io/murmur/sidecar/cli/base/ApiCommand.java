@@ -133,9 +133,14 @@ public abstract class ApiCommand implements Callable<Integer> {
 
     /** A token is never an argument, because every local user can read a process's arguments. */
     private String token() {
-        return tokenFile == null
-                ? token(System.getenv())
-                : new InputFile(tokenFile.toString()).text().strip();
+        if (tokenFile == null) {
+            return token(System.getenv());
+        }
+        String token = new InputFile(tokenFile.toString()).text().strip();
+        if (token.isEmpty()) { // a request without a token may have a wider role
+            throw new Failure(Failure.MISUSE, "--token-file has no token");
+        }
+        return token;
     }
 
     public boolean json() {
