@@ -10,6 +10,7 @@ import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.request.LockWaiters;
 import io.murmur.ledger.request.ShardLanes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ final class JoinedLedger {
     void start(PeriodicTasks tasks) {
         LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
         tasks.repeat("expiring requests", -1, degraded, 50, lanes::expire);
+        tasks.repeat("renewing waits for locks", -1, degraded, LockWaiters.RENEW_MILLIS, lanes.waiters()::renew);
         tasks.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
         tasks.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
         tasks.repeat("checking the heap", -1, degraded, 1000, this::checkHeap);

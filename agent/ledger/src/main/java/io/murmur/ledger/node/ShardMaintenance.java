@@ -2,7 +2,6 @@ package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerRoot;
-import io.murmur.ledger.api.LedgerSession;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.request.RequestContext;
 import io.murmur.ledger.request.ShardCalls;
@@ -40,10 +39,9 @@ final class ShardMaintenance {
 
     void tick() {
         slot.leading().ifPresent(replica -> {
-            List<LedgerSession> sessions = replica.read(ShardState::sessions);
             List<OpenTransaction> open = replica.read(ShardState::transactions);
             RequestContext context = RequestContext.within(Duration.ofSeconds(1));
-            if (!sessions.isEmpty() || !open.isEmpty()) {
+            if (replica.needsTick() || !open.isEmpty()) {
                 var _ = calls.mark(slot.shard(), context);
             }
             long now = replica.read(ShardState::nowMillis);

@@ -68,6 +68,11 @@ final class BatchProposer {
         return offered.reply;
     }
 
+    /** Returns the stamp of an entry that is proposed now. */
+    static long stampMillis() {
+        return System.nanoTime() / 1_000_000;
+    }
+
     /** Returns how long the current entry has been in flight. */
     synchronized Duration waited() {
         return Duration.ofNanos(busy ? System.nanoTime() - takenNanos : 0);
@@ -97,7 +102,7 @@ final class BatchProposer {
         LogBatch batch = new LogBatch(
                 firstId + call,
                 term,
-                began / 1_000_000,
+                stampMillis(),
                 taken.stream().map(Offered::commands).toList());
         byte[] bytes = LogBatch.FORMAT.encode(batch);
         CompletableFuture<ShardMachine.Outcome> outcome = machine.expect(batch.id());

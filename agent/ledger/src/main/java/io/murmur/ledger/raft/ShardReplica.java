@@ -65,6 +65,12 @@ public final class ShardReplica {
         return proposer.offer(batch);
     }
 
+    /** Returns whether this leader should commit an entry, to advance the clock that expires sessions. */
+    public boolean needsTick() {
+        long term = group.term();
+        return read(state -> state.needsTick(term, BatchProposer.stampMillis()));
+    }
+
     /** Returns whether an entry has waited to be applied for longer than this. */
     public boolean isStalled(Duration limit) {
         return proposer.waited().compareTo(limit) > 0 || machine.running().compareTo(limit) > 0;

@@ -7,16 +7,13 @@ import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.state.ShardAnswer;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.Sharding;
-import io.murmur.ledger.state.StepRules;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** One session's wait for a permit. Retries whenever the lock changes, and every second to stay in the queue. */
+/** One session's wait for a permit. Retries when {@link LockWaiters} wakes it, and at its deadline. */
 final class LockWait {
-    private static final long RETRY_NANOS = 1_000_000_000;
-
     private final ShardLanes lanes;
     private final ShardCommand.Acquire request;
     private final Supplier<RequestContext> context;
@@ -51,22 +48,18 @@ final class LockWait {
                 result.completeExceptionally(LedgerException.of(requireNonNull(failure)));
             } else if (stays && lock.token(request.session()).isEmpty()) {
                 queued = true;
-                awaitChange(position);
+                awaitTurn(position);
             } else if (!result.complete(SessionCalls.forClients(lock))) {
                 withdraw();
             }
         });
     }
 
-    private void awaitChange(long position) {
-        long nanos = Math.clamp(waitDeadline.endNanos() - System.nanoTime(), 0, RETRY_NANOS);
-        var _ = lanes.follow(
-                        Sharding.LOCK_SHARD,
-                        StepRules.lockSubject(request.name()),
-                        position,
-                        RequestContext.within(Duration.ofNanos(nanos)))
-                .orTimeout(nanos, TimeUnit.NANOSECONDS)
-                .whenComplete((_, _) -> tryAcquire());
+    private void awaitTurn(long position) {
+        var _ = lanes.waiters()
+                .await(request.name(), request.session(), position)
+                .completeOnTimeout(false, waitDeadline.endNanos() - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .thenRun(this::tryAcquire);
     }
 
     private void withdraw() {

@@ -114,11 +114,17 @@ final class ShardLane {
     }
 
     private void wake() {
+        sendAfter(() -> {});
+    }
+
+    /** Sends no new batch until a task has run, so that the commands that it submits can share one. */
+    void sendAfter(Runnable task) {
         boolean idle;
         synchronized (this) {
             idle = !busy;
             busy = true;
         }
+        task.run();
         if (closed) {
             expire();
         } else if (idle) {

@@ -20,6 +20,7 @@ public final class ShardLanes implements ShardCalls {
     private final Charter charter;
     private final ShardRoutes routes;
     private final List<ShardLane> lanes;
+    private final LockWaiters waiters = new LockWaiters(this);
     private volatile boolean closed;
 
     /** Creates lanes that try another member if one has not responded within {@code attempt}. */
@@ -34,6 +35,15 @@ public final class ShardLanes implements ShardCalls {
     @Override
     public CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestContext context) {
         return lanes.get(shard).submit(command, context);
+    }
+
+    /** Runs a task that must not throw, and lets the commands that it submits to a shard share a batch. */
+    void together(int shard, Runnable task) {
+        lanes.get(shard).sendAfter(task);
+    }
+
+    public LockWaiters waiters() {
+        return waiters;
     }
 
     /** Sends a leader a request that needs no log entry, retrying until the deadline. */

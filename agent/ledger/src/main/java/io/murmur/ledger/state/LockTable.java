@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerLock;
+import io.murmur.ledger.api.LedgerValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,6 +111,21 @@ final class LockTable {
                 queue.stream().filter(Ticket::holds).map(Ticket::holder).toList();
         return new LedgerLock(
                 name, queue.isEmpty() ? 0 : queue.getFirst().permits(), holders, queue.size() - holders.size());
+    }
+
+    /** Reduces the changes of a lock to the latest, with the {@link BlockedWaiters} as its value. */
+    ChangeFeed.Stretch withBlockedWaiters(String name, ChangeFeed.Stretch stretch) {
+        if (stretch.changes().isEmpty()) {
+            return stretch;
+        }
+        List<Ticket> queue = queue(name);
+        Set<Long> sessions = new TreeSet<>();
+        queue.stream()
+                .skip(queue.isEmpty() ? 0 : queue.getFirst().permits())
+                .forEach(ticket -> sessions.add(ticket.holder().session()));
+        long position = stretch.changes().getLast().position();
+        var value = new LedgerValue(StepRules.lockSubject(name), new BlockedWaiters(position, sessions).encode(), 0);
+        return new ChangeFeed.Stretch(List.of(new ChangeFeed.Numbered(position, value)), stretch.position());
     }
 
     LockQuery.Result held(LockQuery.Held query) {

@@ -55,9 +55,13 @@ final class SessionTable {
     }
 
     void expire(long nowMillis) {
-        while (!byExpiry.isEmpty() && byExpiry.first().endMillis() < nowMillis) {
+        while (isOverdue(nowMillis)) {
             close(byExpiry.first().session().id());
         }
+    }
+
+    boolean isOverdue(long nowMillis) {
+        return !byExpiry.isEmpty() && byExpiry.first().endMillis() < nowMillis;
     }
 
     void put(Timed timed) {

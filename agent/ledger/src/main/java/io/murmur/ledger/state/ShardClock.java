@@ -10,10 +10,17 @@ record ShardClock(long nowMillis, long term, long stampMillis) {
     static final long STEP_MILLIS_MAX = 1000;
 
     ShardClock after(LogBatch batch, long entryTerm) {
-        if (batch.term() != entryTerm) {
-            return this;
-        }
-        long elapsed = entryTerm == term ? Math.clamp(batch.stampMillis() - stampMillis, 0, STEP_MILLIS_MAX) : 0;
-        return new ShardClock(nowMillis + elapsed, entryTerm, batch.stampMillis());
+        return batch.term() == entryTerm ? at(entryTerm, batch.stampMillis()) : this;
+    }
+
+    /** Returns the clock after an entry with this term and stamp. */
+    ShardClock at(long nextTerm, long nextStampMillis) {
+        long elapsed = nextTerm == term ? Math.clamp(nextStampMillis - stampMillis, 0, STEP_MILLIS_MAX) : 0;
+        return new ShardClock(nowMillis + elapsed, nextTerm, nextStampMillis);
+    }
+
+    /** Returns whether the clock is stopped, or would soon lose time to the limit of a step. */
+    boolean isStale(long nextTerm, long nextStampMillis) {
+        return nextTerm != term || nextStampMillis - stampMillis > STEP_MILLIS_MAX * 6 / 10;
     }
 }

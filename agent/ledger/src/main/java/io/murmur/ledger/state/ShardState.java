@@ -54,6 +54,16 @@ public final class ShardState {
         lockHistory.startHere();
     }
 
+    /** Returns whether an entry with this stamp would expire a session. */
+    public boolean hasOverdueSession(long term, long stampMillis) {
+        return sessions.isOverdue(clock.at(term, stampMillis).nowMillis());
+    }
+
+    /** Returns whether the clock needs an entry now, to expire a session or to keep up with real time for one. */
+    public boolean needsTick(long term, long stampMillis) {
+        return sessions.size() > 0 && (clock.isStale(term, stampMillis) || hasOverdueSession(term, stampMillis));
+    }
+
     /** Applies the next log entry, and returns the results of each of its command batches. */
     public List<List<ShardAnswer>> apply(LogBatch batch, long term) {
         clock = clock.after(batch, term);
@@ -228,7 +238,10 @@ public final class ShardState {
 
     /** Returns the next changes under a prefix. Fails with {@code COMPACTED} if they have been discarded. */
     public ChangeFeed.Stretch changes(String prefix, long after) {
-        return feed.read(prefix, after);
+        ChangeFeed.Stretch stretch = feed.read(prefix, after);
+        return StepRules.lockName(prefix)
+                .map(name -> locks.withBlockedWaiters(name, stretch))
+                .orElse(stretch);
     }
 
     /** Reads locks. Fails with {@code COMPACTED} if the requested changes have been discarded. */

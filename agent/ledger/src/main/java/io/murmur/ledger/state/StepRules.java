@@ -8,6 +8,7 @@ import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
+import java.util.Optional;
 
 /** Validates steps, and names what they access. Lock and partition names start with NUL, which no key contains. */
 public final class StepRules {
@@ -95,6 +96,13 @@ public final class StepRules {
     /** Returns the name under which a lock is reserved, and appears in the change feed. */
     public static String lockSubject(String name) {
         return "\0l" + name + "\0";
+    }
+
+    /** The inverse of {@link #lockSubject}. */
+    static Optional<String> lockName(String subject) {
+        return subject.startsWith("\0l") && subject.endsWith("\0")
+                ? Optional.of(subject.substring(2, subject.length() - 1))
+                : Optional.empty();
     }
 
     /** Returns what a prepared transaction reserves for a step. For a partition, this is the prefix of its records. */

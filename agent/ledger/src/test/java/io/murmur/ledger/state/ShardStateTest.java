@@ -34,6 +34,18 @@ class ShardStateTest {
     }
 
     @Test
+    void theClockNeedsAnEntryOnlyToExpireASessionOrToLoseNoTime() {
+        assertFalse(shard.state.needsTick(1, 5000));
+        shard.open(1);
+        assertFalse(shard.state.needsTick(1, 500));
+        assertTrue(shard.state.needsTick(1, 750));
+        assertTrue(shard.state.needsTick(2, 0));
+        shard.pass(900);
+        assertFalse(shard.state.needsTick(1, 1000));
+        assertTrue(shard.state.needsTick(1, 1001));
+    }
+
+    @Test
     void waitersAreServedInOrderUnlessTheyStopRetrying() {
         long holder = shard.open(60);
         long early = shard.open(60);

@@ -38,7 +38,7 @@ public final class SteppedShard {
                 new String(run(new LedgerStep.Add(key, 0)).last().value().toArray(), UTF_8));
     }
 
-    void pass(long time) {
+    public void pass(long time) {
         millis += time;
         apply(new ShardCommand.Mark());
     }
