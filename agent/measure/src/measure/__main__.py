@@ -22,6 +22,7 @@ from measure import (
     telemetry,
     transfer,
 )
+from measure.breadth import command as breadth
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
 from measure.fleet import cost
@@ -111,8 +112,9 @@ def parser() -> argparse.ArgumentParser:
         prog="murmur measure",
         description="Measures two builds in turns, and prints their medians and ratios. A BUILD is a commit, whose "
         "packages are built once and cached, or the directory of an installation or a checkout.",
-        epilog="`murmur measure fleet` takes hundreds of real agents through faults, and `murmur measure cost` "
-        "compares writes in warm JVMs; see their --help.",
+        epilog="`murmur measure breadth` times every feature through every interface, `murmur measure fleet` takes "
+        "hundreds of real agents through faults, and `murmur measure cost` compares writes in warm JVMs; see their "
+        "--help.",
     )
     add = parser.add_argument
     add("--build", metavar="BUILD", help="what to measure; default: the packages of this checkout")
@@ -131,6 +133,8 @@ def parser() -> argparse.ArgumentParser:
 def main() -> int:
     if sys.argv[1:2] == ["fleet"]:
         return fleet.main(sys.argv[2:])
+    if sys.argv[1:2] == ["breadth"]:
+        return breadth.main(sys.argv[2:])
     if sys.argv[1:2] == ["cost"]:
         return cost.main(sys.argv[2:], LAST_RELEASE)
     arguments = parser()

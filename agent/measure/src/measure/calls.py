@@ -6,33 +6,25 @@ multiplies all durations.
 
 import hashlib
 import re
-import select
 import shutil
-import subprocess
 import tempfile
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
 from measure.builds import CACHE, ROOT, Build, Skipped, Unmeasured, output
-from measure.swarm import Machine, Process, cpu_seconds, free_addresses, machine, swarm, wait_for
-from measure.system import write
+from measure.dialogue import PATIENCE_SECONDS, Dialogue, dialogue
+from measure.peers import Cluster, nats
+from measure.swarm import cpu_seconds, machine, swarm, wait_for
+from measure.system import Word, write
 from measure.table import Sample
 
-SOURCE = ROOT / "agent/client/src/bench/java/io/murmur/client/bench/CallLoad.java"
+SOURCES = ROOT / "agent/client/src/bench/java/io/murmur/client/bench"
 CALLERS = 64
 FIRST_CALLS = 5000
 """Not scaled, because the cost of a cold agent depends on it."""
 TURNS = 3
-PATIENCE_SECONDS = 60
-
-
-@dataclass(frozen=True)
-class Pair:
-    urls: Sequence[str]
-    processes: Sequence[Process]
 
 
 @dataclass(frozen=True)
@@ -44,25 +36,17 @@ class Turn:
 
 
 class Clients:
-    def __init__(self, process: subprocess.Popen[bytes]) -> None:
-        self.process = process
+    def __init__(self, program: Dialogue) -> None:
+        self.ask = program.ask
         self.failures = 0
 
-    def ask(self, line: str, seconds: float = 0) -> list[float]:
-        assert self.process.stdin and self.process.stdout
-        self.process.stdin.write(f"{line}\n".encode())
-        has_output = select.select([self.process.stdout], [], [], seconds + PATIENCE_SECONDS)[0]
-        if not (has_output and (response := self.process.stdout.readline())):
-            raise Unmeasured("the callers do not respond")
-        return list(map(float, response.split()))
-
-    def connect(self, pair: Pair) -> None:
+    def connect(self, pair: Cluster) -> None:
         wait_for("a first call", lambda: self.ask(f"{' '.join(pair.urls)} 1 1 1000")[0], PATIENCE_SECONDS)
 
     def disconnect(self) -> None:
         self.ask("")
 
-    def turn(self, pair: Pair, callers: int, seconds: float, calls: int = 10**9) -> Turn:
+    def turn(self, pair: Cluster, callers: int, seconds: float, calls: int = 10**9) -> Turn:
         cpu = cpu_seconds(pair.processes)
         done, failures, taken, micros = self.ask(
             f"{' '.join(pair.urls)} {callers} {calls} {1000 * seconds:.0f}", seconds
@@ -76,17 +60,18 @@ class Clients:
 def beside_nats(build: Build, scale: float) -> Sample:
     if not shutil.which("nats-server"):
         raise Skipped("needs nats-server on the PATH")
-    with machine(build) as host, clients_on(host) as clients:
+    with machine(build) as host, dialogue(java(build, "CallLoad.java"), host.work / "clients.log") as program:
+        clients = Clients(program)
         with swarm(build, 2) as others:
-            warm_up = Pair([agent.api for agent in others], others)
+            warm_up = Cluster([agent.api for agent in others], others)
             clients.connect(warm_up)
             clients.turn(warm_up, CALLERS, 20 * scale)
             clients.disconnect()
-        theirs = nats(host)
+        theirs = nats(host, 2)
         clients.connect(theirs)
         clients.turn(theirs, CALLERS, 5 * scale)
         agents = host.start_swarm([{}] * 2)
-        ours = Pair([agent.api for agent in agents], agents)
+        ours = Cluster([agent.api for agent in agents], agents)
         clients.connect(ours)
         clients.failures = 0
         cold, cold_alone = clients.turn(ours, CALLERS, PATIENCE_SECONDS, FIRST_CALLS), clients.turn(ours, 1, scale)
@@ -117,29 +102,10 @@ def medians(turns: Sequence[Turn]) -> Turn:
     return Turn(*map(median, zip(*((turn.rate, turn.median_us, turn.cpu_us) for turn in turns), strict=True)))
 
 
-def nats(host: Machine) -> Pair:
-    addresses = free_addresses(4)
-    urls, routes = ([f"nats://{address}" for address in half] for half in (addresses[:2], addresses[2:]))
-    servers = []
-    for number, (url, route) in enumerate(zip(urls, routes, strict=True)):
-        words = ["nats-server", "-a", "127.0.0.1", "-p", url.rpartition(":")[2], "--cluster_name=race"]
-        servers.append(host.spawn(f"nats-{number}", [*words, "--cluster", route, "--routes", routes[0]], {}))
-    wait_for("starting NATS", lambda: all("Server is ready" in server.log.read_text() for server in servers), 30)
-    return Pair(urls, servers)
-
-
-@contextmanager
-def clients_on(host: Machine) -> Iterator[Clients]:
+def java(build: Build, program: str) -> list[Word]:
+    """Returns the command that runs a source file of the client's benchmarks."""
     jdk = output(ROOT / "murmur", "jdk")
-    words = [f"{jdk}/bin/java", "-XX:+UseSerialGC", "-Xmn128m", "-cp", class_path(host.build, jdk), str(SOURCE)]
-    with (
-        open(host.work / "clients.log", "wb") as log,
-        subprocess.Popen(words, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log) as process,
-    ):
-        try:
-            yield Clients(process)
-        finally:
-            process.kill()
+    return [f"{jdk}/bin/java", "-XX:+UseSerialGC", "-Xmn128m", "-cp", class_path(build, jdk), SOURCES / program]
 
 
 def class_path(build: Build, jdk: str) -> str:

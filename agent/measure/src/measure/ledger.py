@@ -6,17 +6,16 @@ that their compilers do not slow it down. `scale` multiplies all durations.
 
 import json
 import shutil
-import subprocess
-import tempfile
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import mean
 
 from measure.builds import ROOT, Build, Skipped, output
-from measure.swarm import Agent, free_addresses, swarm, wait_for
-from measure.system import request, stop
+from measure.peers import etcd, etcd_leader
+from measure.swarm import Agent, free_addresses, machine, swarm, wait_for
+from measure.system import request
 from measure.table import Sample
 
 CLIENTS = (1, 64)
@@ -54,17 +53,18 @@ class Clients:
 
 
 @contextmanager
-def clients_and_etcd(scale: float) -> Iterator[tuple[Clients, Callable[[], str]]]:
+def clients_and_etcd(build: Build, scale: float) -> Iterator[tuple[Clients, Callable[[], str]]]:
     if not (shutil.which("etcd") and shutil.which("go")):
         raise Skipped("needs etcd and go")
-    with tempfile.TemporaryDirectory(prefix="murmur-measure-") as folder, etcd(Path(folder)) as leading_member:
-        clients = Clients(Path(folder) / "clients", TURN_SECONDS * scale)
+    with machine(build) as host:
+        members = etcd(host, SIZE).urls
+        clients = Clients(host.work / "clients", TURN_SECONDS * scale)
         output("go", "-C", ROOT / "agent/sidecar/src/test/go", "build", "-buildvcs=false", "-o", clients.program)
-        yield clients, leading_member
+        yield clients, lambda: etcd_leader(members)
 
 
 def beside_etcd(build: Build, scale: float) -> Sample:
-    with clients_and_etcd(scale) as (clients, leading_member):
+    with clients_and_etcd(build, scale) as (clients, leading_member):
 
         def etcd_turn() -> dict[int, float]:
             return {count: clients.rate("etcd-grpc", leading_member(), count) for count in CLIENTS}
@@ -104,25 +104,3 @@ def leading_agent(agents: Sequence[Agent]) -> str | None:
         return None
     leader = agents[0].get("ledger-status")["shards"][0]["leader"]
     return agents[int(leader.removeprefix("agent-"))].api if leader else None
-
-
-@contextmanager
-def etcd(folder: Path) -> Iterator[Callable[[], str]]:
-    """Starts the members, and yields a function that returns the URL of their leader."""
-    urls = [f"http://{address}" for address in free_addresses(2 * SIZE)]
-    peers, members = urls[:SIZE], urls[SIZE:]
-    cluster = ",".join(f"etcd-{number}={peer}" for number, peer in enumerate(peers))
-    with ExitStack() as running:
-        for number, (peer, member) in enumerate(zip(peers, members, strict=True)):
-            words = ["etcd", f"--name=etcd-{number}", f"--initial-cluster={cluster}"]
-            words += [f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}"]
-            words += [f"--listen-client-urls={member}", f"--advertise-client-urls={member}"]
-            running.callback(stop, subprocess.Popen(words, cwd=folder, stderr=subprocess.DEVNULL))
-        yield lambda: wait_for("electing etcd's leader", lambda: next(filter(leads, members), None))
-
-
-def leads(member: str) -> bool:
-    try:
-        return "\netcd_server_is_leader 1" in request(f"{member}/metrics")[1]
-    except ConnectionError:
-        return False

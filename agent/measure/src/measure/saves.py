@@ -18,7 +18,7 @@ PAUSE_SECONDS = 0.25
 
 def beside_etcd(build: Build, scale: float) -> Sample:
     """One client writes 100 bytes to one of three agents, and in turns to the leader of three members of etcd."""
-    with clients_and_etcd(scale) as (clients, leading_member), swarm(build, SIZE) as agents:
+    with clients_and_etcd(build, scale) as (clients, leading_member), swarm(build, SIZE) as agents:
         rates = [clients.rate("murmur-entry", agents[0].api, 1) for _ in range(WARM_UP_TURNS)]
         turns = [
             (clients.rate("murmur-entry", agents[0].api, 1), clients.rate("etcd-grpc", leading_member(), 1))

@@ -11,12 +11,13 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from itertools import islice
 from pathlib import Path
 from typing import Any, TypeVar
 from urllib.parse import quote
 
 from measure.builds import Build, Skipped, Unmeasured, output
-from measure.system import Word, request, swarm_key, write
+from measure.system import Word, cpu_seconds_of, environment, request, swarm_key, write
 
 T = TypeVar("T")
 DEATH = r" (?:is|are) dead\b(?! or has left)"
@@ -40,17 +41,17 @@ def free_address() -> str:
         return f"127.0.0.1:{probe.getsockname()[1]}"
 
 
-def free_addresses(count: int) -> list[str]:
+def free_addresses(count: int, also_at: str = "127.0.0.1") -> list[str]:
     """Uses ports below the ephemeral range, which the system gives to no other socket."""
-    found: list[str] = []
-    for port in range(23000, 32000):
-        address = "127.0.0.1", port
-        with suppress(OSError), socket.create_server(address), socket.socket(type=socket.SOCK_DGRAM) as probe:
-            probe.bind(address)
-            found.append(f"127.0.0.1:{port}")
-        if len(found) == count:
-            break
-    return found
+    free = (port for port in range(23000, 32000) if is_free(("127.0.0.1", port)) and is_free((also_at, port)))
+    return [f"127.0.0.1:{port}" for port in islice(free, count)]
+
+
+def is_free(address: tuple[str, int]) -> bool:
+    with suppress(OSError), socket.create_server(address), socket.socket(type=socket.SOCK_DGRAM) as probe:
+        probe.bind(address)
+        return True
+    return False
 
 
 class Process:
@@ -77,8 +78,7 @@ class Process:
         return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
 
     def cpu_seconds(self) -> float:
-        # The id that clock_getcpuclockid(3) returns. /proc has only hundredths of a second.
-        return time.clock_gettime(~self.process.pid << 3 | 2)
+        return cpu_seconds_of(self.process.pid)
 
     def wake_ups(self) -> int:
         """Counts those of the threads that still run."""
@@ -160,10 +160,9 @@ class Machine:
 
     def spawn(self, name: str, command: Sequence[Word], variables: Mapping[str, str]) -> Process:
         """Starts a program that is killed at the end: hundreds of agents would take minutes to leave one by one."""
-        env = {key: value for key, value in os.environ.items() if not re.match("MURMUR_(?!JAVA_OPTS)|OTEL_", key)}
         with open(self.work / f"{name}.log", "wb") as log:
             process = subprocess.Popen(
-                command, env={**env, **variables}, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                command, env=environment(variables), stdin=subprocess.DEVNULL, stdout=log, stderr=log
             )
         self.running.enter_context(process)
         self.running.callback(process.kill)

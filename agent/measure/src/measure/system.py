@@ -3,8 +3,10 @@
 import base64
 import http.client
 import os
+import re
 import ssl
 import subprocess
+import time
 from collections.abc import Mapping
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -53,3 +55,14 @@ def stop(process: subprocess.Popen[bytes]) -> int:
     except subprocess.TimeoutExpired:
         process.kill()
         return process.wait()
+
+
+def environment(variables: Mapping[str, str]) -> dict[str, str]:
+    """Adds variables to those of this process, without any that would configure an agent or a client."""
+    kept = {key: value for key, value in os.environ.items() if not re.match("MURMUR_(?!JAVA_OPTS)|OTEL_", key)}
+    return {**kept, **variables}
+
+
+def cpu_seconds_of(pid: int) -> float:
+    # The id that clock_getcpuclockid(3) returns. /proc has only hundredths of a second.
+    return time.clock_gettime(~pid << 3 | 2)

@@ -21,7 +21,7 @@ SIOCSIFFLAGS, IFF_UP = 0x8914, 1
 def isolate() -> None:
     """Moves this process, which must have one thread, into a network namespace that has only loopback."""
     if sys.platform != "linux":
-        raise Skipped("a fleet needs Linux")
+        raise Skipped("needs Linux")
     libc = ctypes.CDLL(None, use_errno=True)
     user, group = os.geteuid(), os.getegid()
     try:
@@ -33,7 +33,7 @@ def isolate() -> None:
         with socket.socket(type=socket.SOCK_DGRAM) as control:
             fcntl.ioctl(control, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
     except OSError as refusal:
-        raise Skipped(f"a fleet needs a network namespace, and so root or user namespaces: {refusal}") from None
+        raise Skipped(f"needs a network namespace, and so root or user namespaces: {refusal}") from None
 
 
 def udp(counter: str) -> int:
