@@ -6,6 +6,12 @@ import socket
 import threading
 from urllib.parse import urlsplit
 
+from murmur._frames import FAILURE, encode
+
+# What a frame counts as starting with, in place of a request's method.
+CALL, STREAM = b"FRAME 1 ", b"FRAME 8 "
+UPGRADE = b"POST /v1/call-channels"
+
 
 class Relay:
     def __init__(self, api: str) -> None:
@@ -16,7 +22,7 @@ class Relay:
         self._sockets: list[socket.socket] = []
         self._doomed: bytes | None = None
         self._dropped: bytes | None = None
-        self._refusal: tuple[bytes, bytes] | None = None
+        self._refusal: tuple[bytes, bytes, bytes] | None = None
         self._state = "open"
         self.api = f"http://127.0.0.1:{self._listener.getsockname()[1]}"
         self.requests: list[bytes] = []
@@ -31,14 +37,10 @@ class Relay:
         self._dropped = request
 
     def refuse(self, request: bytes, status: int, kind: str, retry_after: int = 0) -> None:
-        """Responds with a problem to the next request that starts like this, which the agent never sees.
-
-        The status 200 makes it a stream's error event.
-        """
+        """Responds with a problem to the next request that starts like this, which the agent never sees."""
         body = json.dumps({"type": f"urn:murmur:problem:{kind}", "status": status, "detail": "refused"}).encode()
-        body = b"event: error\ndata: %s\n\n" % body if status == 200 else body
         head = b"HTTP/1.1 %d Refused\r\nRetry-After: %d\r\nConnection: close\r\nContent-Length: %d\r\n\r\n"
-        self._refusal = (request, head % (status, retry_after, len(body)) + body)
+        self._refusal = (request, head % (status, retry_after, len(body)), body)
 
     def cut(self) -> None:
         """Closes all connections, and each new one, until `mend`."""
@@ -83,17 +85,21 @@ class Relay:
     def _copy_requests(self, client: socket.socket, agent: socket.socket, doomed: threading.Event) -> None:
         with contextlib.suppress(OSError):
             while data := client.recv(65536):
-                self.requests.append(data)
-                if self._dropped and data.startswith(self._dropped):
+                is_frame = data[0] == 0 and len(data) > 4
+                self.requests.append(request := b"FRAME %d " % data[4] + data if is_frame else data)
+                if self._dropped and request.startswith(self._dropped):
                     self._dropped = None
                     break
-                if self._refusal and data.startswith(self._refusal[0]):
-                    refusal, self._refusal = self._refusal[1], None
-                    client.sendall(refusal)
+                if self._refusal and request.startswith(self._refusal[0]):
+                    (_, head, problem), self._refusal = self._refusal, None
+                    if is_frame:
+                        client.sendall(encode(FAILURE, int.from_bytes(data[5:13]), (), problem))
+                        continue
+                    client.sendall(head + problem)
                     while client.recv(65536):  # closing first could reset the connection before the response is read
                         pass
                     break
-                if self._doomed and data.startswith(self._doomed):
+                if self._doomed and request.startswith(self._doomed):
                     self._doomed = None
                     doomed.set()
                 if self._state != "frozen":

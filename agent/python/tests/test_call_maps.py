@@ -4,14 +4,12 @@ import asyncio
 import itertools
 import queue
 import threading
-from collections import Counter
 
 import pytest
 
 import murmur
 from murmur import AsyncClient, Call, Client
-from relay import Relay
-from support import TIMEOUT, eventually
+from support import TIMEOUT, lone_agent
 
 
 def test_a_map_keeps_the_order_and_runs_a_bounded_way_past_a_slow_call(clients: list[Client], name: str) -> None:
@@ -61,7 +59,7 @@ def test_leaving_a_map_cancels_its_calls(client: Client, name: str) -> None:
 
 
 @pytest.mark.anyio
-async def test_more_waiting_calls_than_connections_leave_room_for_nested_ones(aclient: AsyncClient, name: str) -> None:
+async def test_many_waiting_calls_leave_room_for_nested_ones(aclient: AsyncClient, name: str) -> None:
     @aclient.calls.serve(name, concurrency=12)
     async def outer(call: Call) -> str:
         return (await aclient.calls.call(name + "-in", "0", wait=True)).text if call.text == "0" else call.text
@@ -72,25 +70,21 @@ async def test_more_waiting_calls_than_connections_leave_room_for_nested_ones(ac
 
 
 @pytest.mark.anyio
-async def test_beyond_the_limit_a_call_is_safely_refused_or_waits(
-    aclient: AsyncClient, client: Client, relay: Relay, name: str
-) -> None:
-    started, release = list[str](), asyncio.Event()
+async def test_beyond_the_agent_s_limit_a_call_is_safely_refused_or_waits(name: str) -> None:
+    started, long = list[Call](), b"x" * (1 << 20)
 
-    @aclient.calls.serve(name, concurrency=1024)
-    async def worker(call: Call) -> str:
-        started.append(call.text)
-        await release.wait()
-        return call.text
+    async def work(call: Call) -> str:
+        started.append(call)
+        return ""
 
-    async with worker, AsyncClient(relay.api) as other:
-        await asyncio.to_thread(eventually, lambda: client.services.nearest(name).instances)
-        calls = asyncio.gather(*(aclient.calls.call(name) for _ in range(2000)), return_exceptions=True)
-        await asyncio.to_thread(eventually, lambda: len(started) == 512)
-        waiting = asyncio.gather(*(each.calls.call(name, "late", wait=True) for each in (aclient, other)))
-        await asyncio.to_thread(eventually, lambda: relay.count(b"POST /v1/calls") > 1)
-        with pytest.raises(murmur.Unavailable, match="did not start"):
-            await aclient.calls.call(name, wait=True, timeout=0.1)
-        release.set()
-        assert Counter(getattr(each, "kind", "ok") for each in await calls) == {"ok": 512, "calls": 1488}
-        assert [each.text for each in await waiting] == started[512:] == ["late"] * 2
+    with lone_agent(MURMUR_JAVA_OPTS="-Xmx64m") as api:
+        async with AsyncClient(api, timeout=TIMEOUT) as client:
+            # Seven of them take the agent's memory for calls, while they wait for a worker.
+            waiting = asyncio.gather(*(client.calls.call(name, long, wait=True, timeout=600) for _ in range(12)))
+            await asyncio.sleep(0)
+            with pytest.raises(murmur.Unavailable, match="an eighth of the heap"):
+                await client.calls.call(name, long)
+            with pytest.raises(murmur.Unavailable, match="did not start"):
+                await client.calls.call(name, long, wait=True, timeout=0.1)
+            async with client.calls.serve(name)(work):
+                assert len(await waiting) == len(started) == 12

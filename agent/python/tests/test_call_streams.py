@@ -16,16 +16,13 @@ from relay import Relay
 from support import CHECKOUT, TIMEOUT, lone_agent
 
 
-def test_parts_arrive_in_order_and_once_while_the_function_runs(
-    clients: list[Client], relay: Relay, relayed: Client, name: str
-) -> None:
+def test_parts_arrive_in_order_and_once_while_the_function_runs(clients: list[Client], name: str) -> None:
     read, rest = threading.Event(), [b"\xff", b"x" * 100_000, b"last"]
 
-    @relayed.calls.serve(name)
+    @clients[0].calls.serve(name)
     def worker(call: Call) -> Iterator[str | bytes]:
         yield "first"
         assert read.wait(TIMEOUT)
-        relay.lose_response(b"POST /v1/call-responses/")
         yield from rest
 
     with worker:

@@ -17,8 +17,8 @@ import pytest
 import murmur
 from murmur import Call, Client
 from murmur._trace import Traced
-from relay import Relay
-from support import CHECKOUT, TIMEOUT, agent_process, eventually, lone_agent, stopping
+from relay import CALL, UPGRADE, Relay
+from support import CHECKOUT, TIMEOUT, agent_process, eventually, stopping
 
 MIB = 1 << 20
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -118,12 +118,17 @@ def test_each_outcome_has_an_error_that_tells_whether_the_call_may_have_run(clie
 def test_a_call_is_repeated_only_if_nothing_was_sent(client: Client, relay: Relay, relayed: Client, name: str) -> None:
     with client.calls.serve(name)(lambda _: "done"):
         known(client, name)
-        relay.lose_response(b"POST /v1/calls")
+        relay.lose_response(UPGRADE)
+        assert relayed.calls.call(name).text == "done"
+        relay.lose_response(CALL)
         with pytest.raises(murmur.OutcomeUnknown):
             relayed.calls.call(name, idempotent=True)
-        assert relay.count(b"POST /v1/calls") == 1
+        assert relay.count(CALL) == 2
+        assert relayed.calls.call(name, wait=True).text == "done"
         relay.freeze()
         with pytest.raises(murmur.CallTimeout):
+            relayed.calls.call(name, timeout=0.1)
+        with pytest.raises(murmur.Unavailable):  # on a new channel, which does not open
             relayed.calls.call(name, timeout=0.1)
     relay.close()
     with Client(relay.api, timeout=TIMEOUT) as refused, pytest.raises(murmur.Unavailable) as caught:
@@ -131,21 +136,47 @@ def test_a_call_is_repeated_only_if_nothing_was_sent(client: Client, relay: Rela
     assert not caught.value.may_have_run
 
 
-def test_a_response_is_repeated(client: Client, relay: Relay, relayed: Client, name: str) -> None:
-    with relayed.calls.serve(name)(lambda call: call.text):
-        relay.lose_request(b"POST /v1/call-responses/")
-        assert when_free(client, name, "once") == "once"
-        assert relay.count(b"POST /v1/call-responses/") == 2
+def test_a_long_response_arrives_if_its_request_is_lost_or_refused(
+    client: Client, relay: Relay, relayed: Client, name: str
+) -> None:
+    with relayed.calls.serve(name)(lambda call: call.text * 100_000):
+        for fault in relay.lose_request, relay.lose_response, lambda each: relay.refuse(each, 413, "body-size"):
+            fault(b"POST /v1/call-responses/")
+            assert when_free(client, name, "x") == "x" * 100_000
+        assert relay.count(b"POST /v1/call-responses/") == 3
 
 
-def test_a_response_that_the_agent_refuses_fails_the_call(name: str) -> None:
-    with (
-        lone_agent(MURMUR_API_BODY_MAX="1KiB") as api,
-        Client(api, timeout=TIMEOUT) as client,
-        client.calls.serve(name)(lambda _: "x" * 2000),
-        pytest.raises(murmur.CallFailed, match="refused the response"),
-    ):
-        when_free(client, name)
+def test_threads_share_one_channel(client: Client, relay: Relay, relayed: Client, name: str) -> None:
+    requests = [str(number) * number for number in range(400)]
+    with client.calls.serve(name, concurrency=16)(lambda call: call.value), ThreadPoolExecutor(16) as threads:
+        held = threading.Event()
+        with client.calls.serve(name + "-held")(lambda _: iter(lambda: "" if held.wait(0.1) else "x", "")):
+            parts = relayed.calls.stream(name + "-held", wait=True)
+            next(parts)
+            assert list(threads.map(lambda each: relayed.calls.call(name, each, wait=True).text, requests)) == requests
+            held.set()
+    assert relay.connections == 1
+
+
+@pytest.mark.anyio
+async def test_a_blocked_loop_sends_no_call_on_a_closed_channel(client: Client, relay: Relay, name: str) -> None:
+    with client.calls.serve(name)(lambda _: "done"):
+        async with murmur.AsyncClient(relay.api, timeout=TIMEOUT) as relayed:
+            for _ in range(2):
+                assert (await relayed.calls.call(name, wait=True)).text == "done"
+                relay.cut()
+                relay.mend()
+
+
+def test_an_unused_channel_closes(client: Client, name: str) -> None:
+    others = set(threading.enumerate())
+    with pytest.raises(murmur.NoInstance):
+        client.calls.call(name)
+    [thread] = set(threading.enumerate()) - others
+    thread.join(TIMEOUT)
+    assert not thread.is_alive()
+    with pytest.raises(murmur.NoInstance):
+        client.calls.call(name)
 
 
 @pytest.mark.anyio
@@ -324,7 +355,7 @@ def test_a_function_continues_the_trace_of_its_caller(client: Client, relay: Rel
 async def test_hundreds_of_long_calls_block_neither_each_other_nor_a_lock(
     aclient: murmur.AsyncClient, client: Client, name: str
 ) -> None:
-    count = 512
+    count = 600
     arrived, release = threading.Barrier(count + 1), threading.Event()
 
     @client.calls.serve(name, concurrency=count)
@@ -339,7 +370,5 @@ async def test_hundreds_of_long_calls_block_neither_each_other_nor_a_lock(
         await asyncio.to_thread(arrived.wait, TIMEOUT)
         async with aclient.lock(name) as lock:
             lock.check()
-        with pytest.raises(murmur.Unavailable, match="512 requests"):
-            await aclient.calls.call(name)
         release.set()
         assert [response.text for response in await calls] == [str(i) for i in range(count)]

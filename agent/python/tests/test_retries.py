@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from murmur import Client, MurmurError, OutcomeUnknown, Transaction, Unavailable
-from relay import Relay
+from relay import CALL, STREAM, UPGRADE, Relay
 from support import eventually
 
 
@@ -59,24 +59,26 @@ def test_a_retry_waits_for_as_long_as_the_agent_asks(relayed: Client, relay: Rel
 def test_what_is_refused_for_the_moment_is_retried(
     relayed: Client, relay: Relay, name: str, status: int, kind: str
 ) -> None:
-    relay.refuse(b"GET /v1/calls/", status, kind)
+    relay.refuse(UPGRADE, status, kind)
     with relayed.calls.serve(name)(lambda call: iter([call.value])):
-        relay.refuse(b"POST /v1/calls?", status, kind)
-        assert relayed.calls.call(name, "a", wait=True).text == "a"
-        relay.refuse(b"POST /v1/call-streams?", status, kind)
+        assert relay.count(UPGRADE) == 2
+        for request in UPGRADE, CALL:
+            relay.refuse(request, status, kind)
+            assert relayed.calls.call(name, "a", wait=True).text == "a"
+        relay.refuse(STREAM, status, kind)
         assert [part.text for part in relayed.calls.stream(name, "b", wait=True)] == ["b"]
     relay.refuse(b"PUT", status, kind)
     relayed.entries.put(name, "x")
-    assert [
-        relay.count(each) for each in (b"GET /v1/calls/", b"POST /v1/calls?", b"POST /v1/call-streams?", b"PUT")
-    ] == [2] * 4
+    assert [relay.count(each) for each in (CALL, STREAM, b"PUT")] == [3, 2, 2]
 
 
-def test_a_stream_is_retried_if_its_agent_leaves_while_it_waits(relayed: Client, relay: Relay, name: str) -> None:
-    with relayed.calls.serve(name)(lambda call: call.value):
-        relay.refuse(b"POST /v1/call-streams?", 200, "leaving")
-        assert [part.text for part in relayed.calls.stream(name, "a", wait=True)] == ["a"]
-    assert relay.count(b"POST /v1/call-streams?") == 2
+def test_a_call_leaves_the_channel_of_an_agent_that_leaves(
+    relayed: Client, client: Client, relay: Relay, name: str
+) -> None:
+    with client.calls.serve(name)(lambda call: call.value):
+        relay.refuse(CALL, 503, "leaving")
+        assert relayed.calls.call(name, "a", wait=True).text == "a"
+    assert relay.count(UPGRADE) == 2
 
 
 def test_a_write_over_the_quota_is_not_retried(relayed: Client, relay: Relay, name: str) -> None:

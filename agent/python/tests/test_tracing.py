@@ -11,7 +11,7 @@ import pytest
 from opentelemetry import baggage, context, trace
 
 import murmur
-from relay import Relay
+from relay import CALL, STREAM, Relay
 from support import TIMEOUT
 
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -140,7 +140,8 @@ def test_only_calls_carry_baggage_and_only_the_whole_members_that_fit(
         assert relayed.calls.call(name, wait=True).text == fitting
         assert "".join(part.text for part in relayed.calls.stream(name, wait=True)) == fitting
     relayed.entries.put(name, "x")
-    assert sum(b"baggage:" in request for request in relay.requests) == 2
+    assert sum(b"a=1,b=" in request for request in relay.requests if request.startswith((CALL, STREAM))) == 2
+    assert not [request for request in relay.requests if b"baggage:" in request]
 
 
 def test_nested_calls_have_the_context_without_opentelemetry(client: murmur.Client, name: str) -> None:

@@ -34,9 +34,7 @@ class AgentClock:
     def __init__(self) -> None:
         self._offset = math.inf
 
-    def delay(self, millis: int | None) -> float:
-        if millis is None:
-            return 0
+    def delay(self, millis: int) -> float:
         # Unlike `now`, the agent's clock stops during a suspend.
         offset = time.monotonic() * self._RATE_MIN - millis / 1000
         self._offset = min(self._offset, offset)

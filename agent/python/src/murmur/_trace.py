@@ -54,35 +54,40 @@ def continuing(parent: str | None, state: str | None = None, baggage: str | None
         yield
 
 
-def headers() -> list[tuple[bytes, bytes]]:
+def headers() -> dict[str, str]:
     """Returns the headers of the current context; none if it is absent or malformed."""
     if background.get():
-        return []
-    parent, state = _active() or (os.environ.get("TRACEPARENT", "").strip(), os.environ.get("TRACESTATE", ""))
-    if not _PARENT.fullmatch(parent):
-        return []
-    return [(b"traceparent", parent.encode()), *_list_header(b"tracestate", state, _STATE_BYTES_MAX)]
+        return {}
+    active = _active()
+    parent = active[0] if active else os.environ.get("TRACEPARENT", "").strip()
+    if not (parent and _PARENT.fullmatch(parent)):
+        return {}
+    state = _fitting(active[1] if active else os.environ.get("TRACESTATE", ""), _STATE_BYTES_MAX)
+    return {"traceparent": parent, "tracestate": state} if state else {"traceparent": parent}
 
 
-def baggage_headers() -> list[tuple[bytes, bytes]]:
-    """Returns the header of the current baggage, which only calls carry."""
-    carrier: dict[str, str] = {}
+def call_texts() -> list[bytes]:
+    """Returns the current context as a call's frame has it. Only calls carry baggage."""
+    carrier = headers()
     if _uses_opentelemetry():
         from opentelemetry.baggage.propagation import W3CBaggagePropagator
 
         W3CBaggagePropagator().inject(carrier)
     if (baggage := carrier.get("baggage") or _baggage.get()) is None:
         baggage = os.environ.get("BAGGAGE", "")
-    return _list_header(b"baggage", baggage, _BAGGAGE_BYTES_MAX)
+    if not (carrier or baggage):
+        return []
+    texts = carrier.get("traceparent", ""), carrier.get("tracestate", ""), _fitting(baggage, _BAGGAGE_BYTES_MAX)
+    return [text.encode() for text in texts]
 
 
-def _list_header(name: bytes, members: str, bytes_max: int) -> list[tuple[bytes, bytes]]:
+def _fitting(members: str, bytes_max: int) -> str:
     """Keeps the whole members that fit, because the agent refuses a request with long headers."""
     kept = ""
     for member in map(str.strip, members.split(",")):
         if _MEMBER.fullmatch(member) and len(kept) + len(member) <= bytes_max:
             kept += member + ","
-    return [(name, kept[:-1].encode())] if kept else []
+    return kept[:-1]
 
 
 def _uses_opentelemetry() -> bool:

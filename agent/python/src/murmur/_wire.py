@@ -126,16 +126,21 @@ def read_document(body: bytes) -> Document:
     return document
 
 
-def read_problem(status: int, body: bytes) -> errors.MurmurError:
+def read_problem(status: int, body: bytes, retry_after: str = "") -> errors.MurmurError:
+    """A frame has the status 0, and leaves it to the problem."""
     try:
         problem = json.loads(body)
+        status = status or problem["status"]
         kind, detail = problem["type"].removeprefix(_PROBLEM), problem["detail"]
         detail = f"{problem['title']}: {detail}" if "title" in problem else detail
     except (ValueError, LookupError, TypeError, AttributeError):
         # A proxy that fails may already have forwarded the request.
         error = errors.OutcomeUnknown if status >= 500 else errors.MurmurError
         return error(f"status {status} is not from a Murmur agent: {body[:80]!r}", "bad-response", status)
-    return (_ERRORS_BY_KIND.get(kind) or _ERRORS_BY_STATUS.get(status, errors.MurmurError))(detail, kind, status)
+    failure = (_ERRORS_BY_KIND.get(kind) or _ERRORS_BY_STATUS.get(status, errors.MurmurError))(detail, kind, status)
+    if status == 429 and retry_after.isdecimal():
+        failure.retry_after = float(retry_after)
+    return failure
 
 
 @dataclass(frozen=True, slots=True)

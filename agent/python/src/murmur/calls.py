@@ -5,9 +5,10 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import Self
 
-from ._clock import now
+from ._clock import AgentClock, now
+from ._frames import Frame
 from ._trace import Traced, continuing
-from ._wire import Document, Value, read_bytes, to_bytes
+from ._wire import Value, to_bytes
 from .errors import MurmurError
 
 BODY_BYTES_MAX = 1 << 20
@@ -55,10 +56,21 @@ class Call(Traced):
         return self._cancelled.wait(timeout)
 
     @classmethod
-    def _read(cls, d: Document, delay: float) -> Self:
-        body, deadline = read_bytes(d, "body"), now() + d["timeoutMillis"] / 1000 - delay
-        optional: Document = {name: d.get(name) for name in ("team", "job", "traceparent", "tracestate", "baggage")}
-        return cls(body, d["caller"], d["callerName"], d["proven"], deadline, **optional)
+    def _read(cls, frame: Frame, clock: AgentClock) -> Self:
+        caller, name, proven, timeout, parent, sent, team, job, state, baggage = (frame.texts + [""] * 4)[:10]
+        deadline = now() + int(timeout) / 1000 - clock.delay(int(sent))
+        return cls(
+            frame.body,
+            caller,
+            name,
+            proven == "true",
+            deadline,
+            team=team or None,
+            job=job or None,
+            traceparent=parent or None,
+            tracestate=state or None,
+            baggage=baggage or None,
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +98,7 @@ class CallPart:
 
 
 def to_body(value: Value, what: str) -> bytes:
-    if not isinstance(value, str | bytes):
+    if not isinstance(value, (str, bytes)):
         raise TypeError(f"a {what} must be str or bytes, not {type(value).__name__}")
     if len(body := to_bytes(value)) > BODY_BYTES_MAX:
         raise MurmurError(f"a {what} has at most 1 MiB, not {len(body)} bytes", "body-size", 413)

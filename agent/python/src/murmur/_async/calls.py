@@ -1,44 +1,81 @@
 """Calls to the workers of other agents, and functions that serve them."""
 
+import copy
+import functools
 import itertools
 import os
 from collections import deque
-from collections.abc import AsyncGenerator, AsyncIterator, Callable, Iterable, Mapping, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import AsyncGenerator, Callable, Iterable, Mapping, Sequence
 from typing import Literal, overload
-from urllib.parse import unquote
 from weakref import WeakValueDictionary
 
-import httpx
-
+from .._channel import OpenCalls
 from .._clock import Deadline, backoff
-from .._endpoint import CALLS_MAX
-from .._trace import baggage_headers
-from .._wire import (
-    EventParser,
-    Value,
-    Where,
-    conditions,
-    duration,
-    escape,
-    extend,
-    query,
-    read_bytes,
-    read_problem,
-    to_json,
-)
-from .._worker import AsyncWorker, Function
+from .._frames import CALL, FAILURE, PART, PART_COST, STREAM, WINDOW, Frame
+from .._serving import Function
+from .._trace import call_texts
+from .._wire import Value, Where, conditions, query, read_problem
+from .._worker import AsyncWorker
 from ..calls import BODY_BYTES_MAX, CallPart, CallResponse, to_body
-from ..errors import CallTimeout, MurmurError, OutcomeUnknown, Unavailable
+from ..errors import CallTimeout, MurmurError, Unavailable
 from .connection import AsyncConnection
 from .discovery import _tag
 from .line import AsyncLine
-from .runtime import Flag, Future, concurrently, sleep
+from .runtime import Flag, Future, Inbox, concurrently, sleep
 
 # How long after the deadline the agent's own report of it may arrive.
 _GRACE_SECONDS = 0.5
 # How far a map runs ahead of its oldest call, in multiples of its concurrency.
 _MAP_LEAD = 16
+_SELECTION_BYTES_MAX = 1 << 15
+
+
+class _AsyncAttempt:
+    """A call on one channel."""
+
+    def __init__(self, connection: AsyncConnection, id: int, deadline: Deadline) -> None:
+        self._connection, self._id, self._deadline = connection, id, deadline
+        self._inbox: Inbox[Frame | MurmurError] = Inbox()
+        self._channel: OpenCalls | None = None
+        self._uncredited = 0
+
+    async def send(self, kind: int, selection: bytes, context: list[bytes], body: bytes) -> None:
+        while True:
+            self._channel = channel = self._connection.calls()
+            if not (channel.opened.is_set() or await channel.opened.wait_for(self._left())):
+                raise self._connection.endpoint.failure(TimeoutError("timed out"), sent=False)
+            if channel.failure:
+                raise copy.copy(channel.failure) from channel.failure.__cause__  # other calls raise it too
+            timed = b"%s&timeout=%dms" % (selection, round(self._deadline.left(3600) * 1000) or 1)
+            if channel.start(kind, self._id, [timed, *context], body, self._inbox.put):
+                return
+
+    async def receive(self) -> Frame:
+        """Returns the next part, or the response."""
+        assert self._channel
+        if (frame := await self._inbox.take(self._left())) is None:
+            self._channel.retire()  # its connection may be dead
+            api = self._connection.endpoint.api
+            raise CallTimeout(f"the agent at {api} did not respond in time; the call may have run", "timeout")
+        if isinstance(frame, MurmurError):
+            raise copy.copy(frame)
+        if frame.kind == FAILURE:
+            if (problem := read_problem(0, frame.body)).kind == "leaving":
+                self._channel.retire()  # only a new connection reaches a job's next gateway
+            raise problem
+        if frame.kind == PART:
+            self._uncredited += PART_COST + len(frame.body)
+            if self._uncredited >= WINDOW // 2:
+                self._channel.credit(self._id, self._uncredited)
+                self._uncredited = 0
+        return frame
+
+    def cancel(self) -> None:
+        if self._channel:
+            self._channel.cancel(self._id)
+
+    def _left(self) -> float:
+        return self._deadline.left(3600) + _GRACE_SECONDS
 
 
 class AsyncCalls:
@@ -47,8 +84,8 @@ class AsyncCalls:
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection
         self._workers: set[AsyncWorker] = set()
-        self._lines = WeakValueDictionary[tuple[int, str], AsyncLine]()
-        self._tickets = itertools.count()
+        self._lines = WeakValueDictionary[tuple[int, bytes], AsyncLine]()
+        self._tickets = itertools.count(1)
 
     async def call(
         self,
@@ -67,9 +104,9 @@ class AsyncCalls:
         is lost. Cancelling the task, or Ctrl-C, cancels the call. An error tells whether the call `may_have_run`.
         With `wait`, it waits for a free worker, within `timeout`.
         """
-        async with self._open("calls" + _selection(service, agent, where, idempotent), request, timeout, wait) as got:
-            id, name = (got.headers.get(f"Murmur-Agent-{each}", "") for each in ("Id", "Name"))
-            return CallResponse(got.content, id, unquote(name))
+        selection = _selection(service, agent, tuple(conditions(where)) if where else (), idempotent, wait)
+        _, response = await self._start(CALL, selection, request, timeout, wait)
+        return CallResponse(response.body, response.texts[0], response.texts[1])
 
     async def stream(
         self,
@@ -83,27 +120,18 @@ class AsyncCalls:
         wait: bool = False,
     ) -> AsyncGenerator[CallPart, None]:
         """Makes a `call` when the iteration starts, and yields its parts. Closing the generator cancels the call."""
-        target, deadline = "call-streams" + _selection(service, agent, where, idempotent), Deadline(timeout)
-        while True:
-            part, parser, refused = bytearray(), EventParser(), False
-            async with self._open(target, request, timeout, wait, streams=True) as response:
-                async for chunk in response.aiter_raw():
-                    for event in parser.feed(chunk):
-                        if event.name == "part":
-                            part += read_bytes(event.data, "body")
-                            if not event.data.get("continues") or len(part) >= BODY_BYTES_MAX:
-                                yield CallPart(bytes(part))
-                                part.clear()
-                        elif event.name == "error":
-                            error = read_problem(event.data["status"], to_json(**event.data))
-                            # A call that has waited for long already has its status when the agent leaves.
-                            if not (refused := error.kind == "leaving" and not deadline.passed):
-                                raise error
-                        elif event.name == "end":
-                            return
-            if not refused:
-                raise OutcomeUnknown("the stream ended before its response was complete", "disconnected")
-            timeout = max(deadline.left(timeout), 0.001)
+        selection = _selection(service, agent, tuple(conditions(where)), idempotent, wait)
+        attempt, frame = await self._start(STREAM, selection, request, timeout, wait)
+        try:
+            part = bytearray()
+            while frame.kind == PART:
+                part += frame.body
+                if not frame.texts or len(part) >= BODY_BYTES_MAX:
+                    yield CallPart(bytes(part))
+                    part.clear()
+                frame = await attempt.receive()
+        finally:
+            attempt.cancel()
 
     @overload
     def map(
@@ -185,45 +213,29 @@ class AsyncCalls:
                 for call in reversed(results):  # or the waiting ones would take the places of the running ones
                     call.cancel()
 
-    @asynccontextmanager
-    async def _open(
-        self, target: str, request: Value, timeout: float, wait: bool, streams: bool = False
-    ) -> AsyncIterator[httpx.Response]:
+    async def _start(
+        self, kind: int, selection: bytes, request: Value, timeout: float, wait: bool
+    ) -> tuple[_AsyncAttempt, Frame]:
+        """Returns a call with its first frame. Repeats it only if it has certainly not started."""
         if not 0.001 <= timeout <= 3600:
             raise ValueError(f"timeout must be from 0.001 to 3600 seconds, not {timeout}")
         body, deadline, ticket = to_body(request, "request"), Deadline(timeout), next(self._tickets)
-        connection, pauses, headers = self._connection, backoff(), baggage_headers()
-        places = connection.endpoint.call_places[os.getpid()]
-        line = self._lines.setdefault((os.getpid(), target), AsyncLine()) if wait else None
+        connection, pauses, context = self._connection, backoff(), call_texts()
+        line = self._line(selection) if wait else None
         connecting: Deadline | None = None
         patience = connection.timeout  # counts only pauses, because a waiting call can be refused at any time
         while True:
             if line:
                 await line.enter(ticket, deadline)
-            placed, refused, response = places.acquire(blocking=False), False, None
-            connecting = connecting or Deadline(deadline.left(connection.timeout))
+            attempt, refused, frame = _AsyncAttempt(connection, ticket, deadline), False, None
             try:
-                if not placed:
-                    raise Unavailable(
-                        f"{CALLS_MAX} requests are waiting for their calls; use map or wait", "calls", 429
-                    )
-                seconds = max(deadline.left(3600), 0.001)
-                timed, limit = extend(target, timeout=duration(seconds), wait=wait), seconds + _GRACE_SECONDS
-                if streams:
-                    async with connection.stream(timed, "POST", body, limit, headers=headers) as response:
-                        yield response
-                else:
-                    yield (response := await connection.exchange("POST", timed, body, headers, limit))
-                return
-            except OutcomeUnknown as error:
-                if error.kind != "timeout":
-                    raise
-                raise CallTimeout(f"{error}; the call may have run", error.kind) from error.__cause__
+                await attempt.send(kind, selection, context, body)
+                return attempt, (frame := await attempt.receive())
             except Unavailable as error:
-                if refused := wait and not response and error.kind in ("calls", "bodies", "connections"):
+                if refused := wait and error.kind in ("calls", "connections", "watchers"):
                     connecting = None
                     continue
-                if not response and error.kind in ("leaving", "team-limit", "connections", "bodies"):
+                if error.kind in ("leaving", "team-limit", "connections", "watchers"):
                     pause = error.retry_after + next(pauses)
                     if pause >= deadline.left(patience):
                         raise
@@ -232,14 +244,19 @@ class AsyncCalls:
                     continue
                 if error.kind not in ("unreachable", "no-gateway"):
                     raise
+                connecting = connecting or Deadline(deadline.left(connection.timeout))
                 await sleep(connecting.left(next(pauses)))  # nothing was sent
                 if connecting.passed:
                     raise
             finally:
-                if placed:
-                    places.release()
+                if frame is None:
+                    attempt.cancel()
                 if line:
                     line.leave(refused)
+
+    def _line(self, selection: bytes) -> AsyncLine:
+        key = os.getpid(), selection
+        return self._lines.get(key) or self._lines.setdefault(key, AsyncLine())
 
     def serve(
         self, service: str, *, tags: Mapping[str, str | Sequence[str]] | None = None, concurrency: int = 1
@@ -255,9 +272,9 @@ class AsyncCalls:
         for name, pair in zip(tags or (), pairs, strict=True):
             if "=" in name + pair.partition(",")[2]:
                 raise ValueError(f"a tag cannot have '=' in its name or after a comma: {pair!r}")
-        target = f"calls/{escape(service)}" + query(concurrency=concurrency, tag=pairs)
+        offer = query(serve=service, concurrency=concurrency, tag=pairs)
         endpoint, timeout = self._connection.endpoint, self._connection.timeout
-        return lambda function: AsyncWorker(endpoint, timeout, target, concurrency, function, self._workers)
+        return lambda function: AsyncWorker(endpoint, timeout, service, offer, concurrency, function, self._workers)
 
     async def _drain(self) -> None:
         workers = list(self._workers)
@@ -267,7 +284,11 @@ class AsyncCalls:
             await worker.close()
 
 
-def _selection(service: str | None, agent: str | None, where: Where, idempotent: bool) -> str:
+@functools.lru_cache(256)
+def _selection(service: str | None, agent: str | None, where: tuple[str, ...], idempotent: bool, wait: bool) -> bytes:
     if agent == "":
         raise ValueError("agent must not be empty")
-    return query(service=service, agent=agent, where=conditions(where), idempotent=idempotent)
+    selection = query(service=service, agent=agent, where=list(where), idempotent=idempotent, wait=wait)[1:]
+    if len(selection) > _SELECTION_BYTES_MAX:
+        raise ValueError(f"a call's service, agent and conditions have at most {_SELECTION_BYTES_MAX} bytes")
+    return selection.encode()

@@ -5,17 +5,20 @@ import contextlib
 import inspect
 import socket
 from asyncio import Future, Semaphore, sleep
+from collections import deque
 from collections.abc import Awaitable, Callable
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 import httpx
 
 from .._trace import background
 
-__all__ = ["Background", "Flag", "Future", "Loop", "Semaphore"]
-__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep"]
+__all__ = ["Background", "Flag", "Future", "Inbox", "Loop", "Semaphore"]
+__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep", "spawn"]
 
-_notifying: set[asyncio.Future[object]] = set()  # a loop keeps only weak references to its tasks
+T = TypeVar("T")
+
+_tasks: set[asyncio.Future[object]] = set()  # a loop keeps only weak references to its tasks
 
 
 class Loop:
@@ -40,6 +43,32 @@ class Flag(asyncio.Event):
             return self.is_set()
 
 
+class Inbox(Generic[T]):
+    """A queue with one reader. It costs a third of `asyncio.Queue` under `asyncio.timeout`."""
+
+    def __init__(self) -> None:
+        self._items = deque[T]()
+        self._waiter: Future[None] | None = None
+
+    def put(self, item: T) -> None:
+        self._items.append(item)
+        self._wake()
+
+    async def take(self, seconds: float) -> T | None:
+        if not self._items:
+            loop = asyncio.get_running_loop()
+            self._waiter, timer = loop.create_future(), loop.call_later(seconds, self._wake)
+            try:
+                await self._waiter
+            finally:
+                timer.cancel()
+        return self._items.popleft() if self._items else None
+
+    def _wake(self) -> None:
+        if self._waiter and not self._waiter.done():
+            self._waiter.set_result(None)
+
+
 class Background:
     def __init__(self, name: str, work: Callable[[], Awaitable[None]]) -> None:
         async def run() -> None:
@@ -53,6 +82,11 @@ class Background:
             await asyncio.wait([self._task])
 
 
+def spawn(work: Callable[[], Awaitable[object]]) -> None:
+    _tasks.add(task := asyncio.ensure_future(work()))
+    task.add_done_callback(_tasks.discard)
+
+
 def check_callback(callback: object) -> None:
     """Accepts functions and coroutine functions."""
 
@@ -60,8 +94,7 @@ def check_callback(callback: object) -> None:
 def notify(callback: Callable[[], object]) -> None:
     """A coroutine gets a task of its own, so that it can stop the one that notifies it."""
     if inspect.isawaitable(result := callback()):
-        _notifying.add(task := asyncio.ensure_future(result))
-        task.add_done_callback(_notifying.discard)
+        spawn(lambda: result)
 
 
 async def finish(cleanup: Callable[[], Awaitable[None]]) -> None:

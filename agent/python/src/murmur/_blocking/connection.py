@@ -1,9 +1,9 @@
 # Generated from _async/connection.py by tools/generate.py. Do not edit.
 """Requests to one agent, and their retries."""
 
-import errno
 import os
 import ssl
+import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
@@ -12,11 +12,12 @@ from typing import Literal, TypeAlias
 import httpx
 
 from .. import _fork, _trace
+from .._channel import OpenCalls
 from .._clock import Deadline, backoff, now
-from .._endpoint import Endpoint, causes
+from .._endpoint import Endpoint
 from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
-from .runtime import Loop, Semaphore, sleep
+from .runtime import Flag, Loop, Semaphore, sleep, spawn
 
 Effect: TypeAlias = Literal["none", "idempotent", "counted", "once"]
 """What a request changes, and so whether it may be repeated after a lost response.
@@ -48,8 +49,14 @@ class Connection:
     def __init__(self, endpoint: Endpoint, timeout: float) -> None:
         self.endpoint = endpoint
         self.timeout = timeout
+        self.silence = max(timeout, _WATCH_IDLE_SECONDS)
         self._closed = False
-        self._avoiding_forks: Deadline | None = None
+        self._url = httpx.URL(scheme="https" if endpoint.tls else "http", host=endpoint.host, port=endpoint.port)
+        # Loading the system's authorities is slow, so plain HTTP gets an empty context.
+        self._options: Document = {
+            "verify": endpoint.tls or ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT),
+            "uds": endpoint.file,
+        }
         self._reset()
 
     def _reset(self) -> None:
@@ -62,6 +69,8 @@ class Connection:
         # Sessions keep their own, so that a burst of calls cannot make a renewal wait for a new connection.
         self._idle: dict[bool, list[httpx.HTTPTransport]] = {False: [], True: []}
         self._slots = Semaphore(_CONCURRENT_REQUESTS)
+        self._calls: OpenCalls | None = None
+        self._opening = threading.RLock()
 
     def _check_process(self) -> None:
         """A forked child must neither read its parent's sockets nor release its locks. Sockets end with their loop."""
@@ -75,6 +84,17 @@ class Connection:
         """What closing the client must close first."""
         self._check_process()
         return self._cleanups
+
+    def calls(self) -> OpenCalls:
+        """Returns the channel for a new call, which may still be opening."""
+        self._check_process()
+        self.check_open()
+        with self._opening:
+            if not self._calls or self._calls.retired:
+                calls = OpenCalls(self.endpoint, self.timeout, Flag())
+                spawn(calls.run)
+                self._calls = calls
+            return self._calls
 
     def get(self, target: str) -> Document:
         return read_document(self.send("GET", target, "none"))
@@ -162,7 +182,7 @@ class Connection:
         try:
             transport = idle.pop()
         except IndexError:
-            transport = httpx.HTTPTransport(**self.endpoint.transport_options)
+            transport = httpx.HTTPTransport(**self._options)
         reusable = False
         try:
             response = transport.handle_request(request)
@@ -181,33 +201,20 @@ class Connection:
         raise self._problem(response)
 
     @contextmanager
-    def stream(
-        self,
-        target: str,
-        method: str = "GET",
-        body: bytes = b"",
-        idle: float | None = None,
-        upgrade: bytes = b"",
-        headers: Headers = (),
-    ) -> Iterator[httpx.Response]:
-        """Opens a stream of server-sent events or of another protocol, on a connection of its own."""
-        idle = idle or max(self.timeout, _WATCH_IDLE_SECONDS)
-        headers = [(b"Connection", b"upgrade"), (b"Upgrade", upgrade)] if upgrade else headers
-        request = self._request(method, target, body, headers, min(self.timeout, idle), idle)
+    def stream(self, target: str) -> Iterator[httpx.Response]:
+        """Opens a stream of server-sent events, on a connection of its own."""
+        request = self._request("GET", target, b"", (), self.timeout, self.silence)
         try:
-            with httpx.HTTPTransport(**self.endpoint.transport_options) as transport:
+            with httpx.HTTPTransport(**self._options) as transport:
                 response = transport.handle_request(request)
-                if response.status_code != (101 if upgrade else 200):
+                if response.status_code != 200:
                     raise self._problem(response)
                 yield response
         except httpx.TransportError as error:
             raise self._failure(error) from error
 
     def _problem(self, response: httpx.Response) -> MurmurError:
-        problem = read_problem(response.status_code, response.read())
-        seconds = response.headers.get("Retry-After", "")
-        if response.status_code == 429 and seconds.isdecimal():
-            problem.retry_after = float(seconds)
+        problem = read_problem(response.status_code, response.read(), response.headers.get("Retry-After", ""))
         if problem.kind == "leaving":  # only a new connection reaches a job's next gateway
             self._close_idle()
         return problem
@@ -220,6 +227,8 @@ class Connection:
 
     def _close_idle(self) -> None:
         self._check_process()
+        if self._calls:
+            self._calls.retire()
         for idle in self._idle.values():
             with suppress(IndexError):  # another thread may take the last one
                 while True:
@@ -230,13 +239,12 @@ class Connection:
             raise MurmurError("the client is closed", "client-closed")
 
     def _track(self, forks: int, step: str, details: Document) -> None:
-        """A child that was forked while a socket connected still has it, so it is not used, unless that persists."""
         if step.startswith("connection.") and (stream := details.get("return_value")):
-            _fork.streams.add(stream)
-            self._avoiding_forks = avoiding = None if forks == _fork.count else self._avoiding_forks or Deadline(1)
-            if avoiding and not avoiding.passed:
+            try:
+                _fork.track(stream, stream.get_extra_info("socket"), forks)
+            except ConnectionError as error:
                 stream.close()
-                raise httpx.ConnectError("the process forked meanwhile")
+                raise httpx.ConnectError(str(error)) from None
 
     def _request(
         self, method: str, target: str, body: bytes, headers: Headers, timeout: float, read_timeout: float
@@ -246,8 +254,8 @@ class Connection:
         length = () if method == "GET" else ((b"Content-Length", b"%d" % len(body)),)
         return httpx.Request(
             method,
-            endpoint.url,
-            headers=[*endpoint.headers, *length, *_trace.headers(), *headers],
+            self._url,
+            headers=[*_encoded(endpoint.headers | _trace.headers()), *length, *headers],
             stream=httpx.ByteStream(body),
             extensions={
                 # A raw target is neither parsed nor normalised, so the key ".." arrives as it is.
@@ -258,16 +266,12 @@ class Connection:
         )
 
     def _failure(self, error: httpx.TransportError) -> MurmurError:
-        api = self.endpoint.api
-        reason = str(error) or type(error).__name__
-        if any(isinstance(each, OSError) and each.errno == errno.EMFILE for each in causes(error)):
-            reason = "this process has too many open files; raise its limit with ulimit -n"
-        if any(isinstance(each, ssl.SSLCertVerificationError) for each in causes(error)):
-            return MurmurError(f"the certificate of {api} is not trusted; set ca or MURMUR_CA: {reason}", "tls")
         if isinstance(error, httpx.LocalProtocolError):
-            return MurmurError(f"the request is not valid HTTP: {reason}", "bad-request")
+            return MurmurError(f"the request is not valid HTTP: {error}", "bad-request")
         if isinstance(error, httpx.ConnectError | httpx.ConnectTimeout):
-            return Unavailable(f"cannot connect to an agent at {api}: {reason}", "unreachable")
-        if isinstance(error, httpx.TimeoutException):
-            return OutcomeUnknown(f"the agent at {api} did not respond in time", "timeout")
-        return OutcomeUnknown(f"the connection to the agent at {api} was lost: {reason}", "disconnected")
+            return self.endpoint.failure(error, sent=False)
+        return self.endpoint.failure(TimeoutError() if isinstance(error, httpx.TimeoutException) else error, sent=True)
+
+
+def _encoded(headers: dict[str, str]) -> Headers:
+    return [(name.encode(), value.encode()) for name, value in headers.items()]

@@ -1,5 +1,5 @@
 # Generated from _async/line.py by tools/generate.py. Do not edit.
-"""Calls that wait in the client, because each one at the agent takes a connection."""
+"""Calls that wait in the client, because the agent has limited room for waiting calls."""
 
 import threading
 from bisect import insort
@@ -8,7 +8,7 @@ from .._clock import Deadline
 from ..errors import Unavailable
 from .runtime import Flag
 
-# Half of what an agent takes, which leaves room for other services, and for the calls that these calls make.
+# A quarter of what a team may have open, which leaves room for other services, and for the calls that these calls make.
 _SENT_MAX = 256
 _PROBE_SECONDS = 0.1
 
@@ -24,6 +24,9 @@ class Line:
 
     def enter(self, ticket: int, deadline: Deadline) -> None:
         with self._lock:
+            if not self._waiting and self._sent < self._width:
+                self._sent += 1
+                return
             insort(self._waiting, entry := (ticket, woken := Flag()))
         try:
             while not deadline.passed:

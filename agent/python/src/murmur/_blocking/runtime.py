@@ -3,13 +3,14 @@
 import asyncio
 import contextlib
 import inspect
+import queue
 import socket
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Coroutine, Iterator
 from concurrent.futures import Future
 from threading import Semaphore
 from time import sleep
-from typing import Any
+from typing import Any, TypeVar
 
 import httpx
 
@@ -17,8 +18,10 @@ from .._async.calls import AsyncCalls
 from .._async.connection import AsyncConnection
 from .._trace import background
 
-__all__ = ["Background", "Flag", "Future", "Loop", "Semaphore"]
-__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep"]
+__all__ = ["Background", "Flag", "Future", "Inbox", "Loop", "Semaphore"]
+__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep", "spawn"]
+
+T = TypeVar("T")
 
 
 class Loop:
@@ -32,6 +35,14 @@ class Flag(threading.Event):
         return self.wait(seconds)
 
 
+class Inbox(queue.SimpleQueue[T]):
+    def take(self, seconds: float) -> T | None:
+        try:
+            return self.get(timeout=seconds)
+        except queue.Empty:
+            return None
+
+
 class Background:
     def __init__(self, name: str, work: Callable[[], None]) -> None:
         def run() -> None:
@@ -42,6 +53,11 @@ class Background:
 
     def stop(self) -> None:
         """Does nothing, because a thread cannot be cancelled. It ends when it sees its owner's flag."""
+
+
+def spawn(work: Callable[[], Coroutine[Any, Any, None]]) -> None:
+    """Gives it an event loop of its own."""
+    Background("murmur-calls", lambda: asyncio.run(work()))
 
 
 def check_callback(callback: object) -> None:
