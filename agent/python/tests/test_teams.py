@@ -38,6 +38,13 @@ async def test_a_worker_learns_the_team_and_job_that_access_shows(team: tuple[st
             assert (await client.calls.call(name, wait=True)).text == f"research {access.job} research/{access.job}"
 
 
+async def test_a_team_s_list_starts_after_a_key(team: tuple[str, str], name: str) -> None:
+    async with murmur.AsyncClient(team[0], token=team[1], timeout=TIMEOUT) as client:
+        for key in "abc":
+            await client.entries.put(name + key, "")
+        assert [each.key async for each in client.entries.list(name, after=name + "a")] == [name + "b", name + "c"]
+
+
 async def test_a_model_in_a_team_gets_only_tools_that_work(team: tuple[str, str], name: str) -> None:
     async with spawned(team[0], token=team[1]) as model, murmur.AsyncClient(team[0], token=team[1]) as client:
         assert await offered(model) == (READING | WRITING) - OUTSIDE - TASKS

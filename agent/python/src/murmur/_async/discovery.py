@@ -7,7 +7,7 @@ from .._wire import Document, Where, conditions, duration, escape, extend, prese
 from ..state import Change, Put
 from ..swarm import Instance, Member, Nearest, Service
 from .connection import AsyncConnection
-from .pages import AsyncPages
+from .pages import PAGE_SIZE, AsyncPages
 from .watch import AsyncCollectionFeed, AsyncFeed, AsyncWatch
 
 
@@ -25,10 +25,12 @@ class AsyncMembers:
         name: str | None = None,
         group: bool = False,
         partial: bool = False,
+        after: str | None = None,
+        page_size: int = PAGE_SIZE,
     ) -> AsyncPages[Member]:
         """Lists members. In a tree each page asks every group, unless `group` selects only the agent's own."""
         target = "members" + query(where=conditions(where), status=status, name=name, group=group)
-        return AsyncPages(self._connection, target, "members", Member._read, allow_partial=partial)
+        return AsyncPages(self._connection, target, "members", Member._read, after, page_size, allow_partial=partial)
 
     def watch(self) -> AsyncWatch[Change[Member]]:
         """Watches the agent's group. A member that dies or leaves is a `Put` with that status."""
@@ -86,15 +88,17 @@ class AsyncServices:
     async def deregister(self, name: str, *, id: str | None = None) -> None:
         await self._connection.find(f"services/{escape(name)}" + query(id=id), "DELETE")
 
-    def list(self, *, partial: bool = False) -> AsyncPages[Service]:
-        return AsyncPages(self._connection, "services", "services", _service, allow_partial=partial)
+    def list(
+        self, *, partial: bool = False, after: str | None = None, page_size: int = PAGE_SIZE
+    ) -> AsyncPages[Service]:
+        return AsyncPages(self._connection, "services", "services", _service, after, page_size, allow_partial=partial)
 
     def instances(
-        self, name: str, *, where: Where = None, healthy: bool = True, partial: bool = False
+        self, name: str, *, where: Where = None, healthy: bool = True, partial: bool = False, page_size: int = PAGE_SIZE
     ) -> AsyncPages[Instance]:
         """Lists all instances; with `healthy=False` also those that fail their check."""
         target = f"services/{escape(name)}" + _selection(where, healthy, None)
-        return AsyncPages(self._connection, target, "instances", Instance._read, allow_partial=partial)
+        return AsyncPages(self._connection, target, "instances", Instance._read, None, page_size, allow_partial=partial)
 
     async def nearest(
         self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True, shuffle: bool = False

@@ -10,7 +10,7 @@ from ..state import Change, Delete, Entry, Put
 from ..writes import Batch
 from .connection import AsyncConnection, Headers
 from .large import AsyncLargeWatch, AsyncListedValues
-from .pages import AsyncPages
+from .pages import PAGE_SIZE, AsyncPages
 from .watch import AsyncCollectionFeed, AsyncWatch
 
 _FETCH_SECONDS = 5  # how long an agent waits for a large value that it lacks
@@ -107,14 +107,16 @@ class AsyncEntries:
         target, timeout = f"signed-proofs/{escape(key)}{options}", self._connection.timeout + within
         return SignedProof._read(read_document(await self._connection.send("GET", target, "none", timeout=timeout)))
 
-    def list(self, prefix: str = "", *, large: bool = False) -> AsyncPages[Entry]:
+    def list(
+        self, prefix: str = "", *, large: bool = False, after: str | None = None, page_size: int = PAGE_SIZE
+    ) -> AsyncPages[Entry]:
         """Lists entries in order. Large values are omitted, unless `large` allows a further read for each.
 
         An entry whose large value is unavailable has no `content`, and a warning is logged.
         """
         target = extend("entries" + self._query, prefix=prefix or None)
         complete = AsyncListedValues(self._get, self._connection.timeout).complete if large else None
-        return AsyncPages(self._connection, target, "entries", self._read, complete=complete)
+        return _AsyncEntryPages(self._connection, target, "entries", self._read, after, page_size, complete=complete)
 
     def watch(self, prefix: str = "", *, large: bool = False) -> AsyncWatch[Change[Entry]]:
         """With `large`, an entry with a large value is read when it arrives, and may by then be a later version.
@@ -135,6 +137,23 @@ class AsyncEntries:
     def _change(self, document: Document) -> Change[Entry]:
         entry = self._read(document["entry"])
         return Delete(entry.key) if document["change"] == "delete" else Put(entry)
+
+
+class _AsyncEntryPages(AsyncPages[Entry]):
+    async def _first_page(self) -> Document:
+        """A cursor is the stored key in hexadecimal. The first one shows the prefix of a team or of writers."""
+        if not self._after:
+            return await self._page(None, self._page_size)
+        page = await self._page(None, 1)
+        if not page["entries"] or (first := _hex(self._read(page["entries"][0]).key)) > _hex(self._after):
+            return page
+        if page.get("next") is None:
+            return {"entries": []}
+        return await self._page(page["next"].removesuffix(first) + _hex(self._after), self._page_size)
+
+
+def _hex(key: str) -> str:
+    return key.encode(errors="surrogateescape").hex()
 
 
 def _condition(version: str | None, absent: bool = False) -> Headers:

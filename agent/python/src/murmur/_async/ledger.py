@@ -7,7 +7,7 @@ from ..errors import MurmurError
 from ..state import Change, Delete, LedgerKey, Put, Snapshot
 from ..writes import Transaction
 from .connection import AsyncConnection, Effect
-from .pages import AsyncPages
+from .pages import PAGE_SIZE, AsyncPages
 from .watch import AsyncFeed, AsyncWatch
 
 
@@ -42,10 +42,12 @@ class AsyncLedger:
             raise transaction._refusal(result)
         return [LedgerKey._read(key) for key in result["results"]]
 
-    def list(self, prefix: str = "", *, snapshot: bool = False) -> AsyncPages[LedgerKey]:
+    def list(
+        self, prefix: str = "", *, snapshot: bool = False, after: str | None = None, page_size: int = PAGE_SIZE
+    ) -> AsyncPages[LedgerKey]:
         """Lists keys in order. With `snapshot`, all are read at one instant; request each page within a minute."""
         target = "ledger" + query(prefix=prefix or None)
-        return AsyncPages(self._connection, target, "keys", LedgerKey._read, snapshot=snapshot)
+        return AsyncPages(self._connection, target, "keys", LedgerKey._read, after, page_size, snapshot=snapshot)
 
     def watch(self, prefix: str = "") -> AsyncWatch[Change[LedgerKey]]:
         target = "ledger-watch" + query(prefix=prefix or None)

@@ -8,7 +8,7 @@ from .._wire import ServerEvent, escape, query, read_document
 from ..errors import LockHeld, LockLost, Unavailable
 from ..state import LockState
 from .connection import AsyncConnection
-from .pages import AsyncPages
+from .pages import PAGE_SIZE, AsyncPages
 from .runtime import check_callback, finish, sleep
 from .session import AsyncSession
 from .watch import AsyncFeed, AsyncWatch
@@ -149,9 +149,10 @@ class AsyncLocks:
     async def get(self, name: str) -> LockState:
         return LockState._read(await self._connection.get(f"locks/{escape(name)}"))
 
-    def list(self, prefix: str = "") -> AsyncPages[LockState]:
+    def list(self, prefix: str = "", *, after: str | None = None, page_size: int = PAGE_SIZE) -> AsyncPages[LockState]:
         """Lists the locks that are held."""
-        return AsyncPages(self._connection, "locks" + query(prefix=prefix or None), "locks", LockState._read)
+        target = "locks" + query(prefix=prefix or None)
+        return AsyncPages(self._connection, target, "locks", LockState._read, after, page_size)
 
     def watch(self, name: str | None = None, *, prefix: str | None = None) -> AsyncWatch[LockState]:
         """Delivers the current holders, and then a lock's state when they change. A short hold may be skipped."""

@@ -6,7 +6,7 @@ from operator import itemgetter
 from .._wire import Document, Value, duration, escape, extend, to_bytes, to_json
 from ..state import Change, Delete, Field, Put
 from .connection import AsyncConnection
-from .pages import AsyncPages
+from .pages import PAGE_SIZE, AsyncPages
 from .watch import AsyncCollectionFeed, AsyncFeed, AsyncWatch
 
 
@@ -71,8 +71,8 @@ class AsyncSet:
     async def contains(self, element: str) -> bool:
         return await self._connection.find(self._element(element)) is not None
 
-    def list(self) -> AsyncPages[str]:
-        return AsyncPages(self._connection, self._target, "elements", itemgetter("element"))
+    def list(self, *, after: str | None = None, page_size: int = PAGE_SIZE) -> AsyncPages[str]:
+        return AsyncPages(self._connection, self._target, "elements", itemgetter("element"), after, page_size)
 
     def watch(self) -> AsyncWatch[Change[str]]:
         return AsyncWatch(self._connection, AsyncCollectionFeed(self._target + "/watch", self.list(), _element_change))
@@ -98,8 +98,8 @@ class AsyncMap:
         document = await self._connection.find(self._field(key))
         return None if document is None else Field._read(document)
 
-    def list(self) -> AsyncPages[Field]:
-        return AsyncPages(self._connection, self._target, "fields", Field._read)
+    def list(self, *, after: str | None = None, page_size: int = PAGE_SIZE) -> AsyncPages[Field]:
+        return AsyncPages(self._connection, self._target, "fields", Field._read, after, page_size)
 
     def watch(self) -> AsyncWatch[Change[Field]]:
         return AsyncWatch(self._connection, AsyncCollectionFeed(self._target + "/watch", self.list(), _field_change))

@@ -12,12 +12,14 @@ from .runtime import sleep
 
 T = TypeVar("T")
 
-_PAGE_SIZE = 1000
+PAGE_SIZE = 1000
 _ASK_AGAIN = [(b"Cache-Control", b"no-cache")]
 
 
 class AsyncPages(Generic[T]):
-    """A list that requests each page when the iteration reaches it. Every iteration starts from the first page.
+    """A list that requests each page when the iteration reaches it. Every iteration starts anew.
+
+    The methods that return one take the `page_size`, and most take the key, name or id `after` which it starts.
 
     `partial` is true once a page has lacked a part of the swarm. Unless that was allowed, such a page is retried
     until the timeout, and then raises `PartialAnswer`.
@@ -29,6 +31,8 @@ class AsyncPages(Generic[T]):
         target: str,
         field: str,
         read: Callable[[Document], T],
+        after: str | None = None,
+        page_size: int = PAGE_SIZE,
         *,
         allow_partial: bool = False,
         snapshot: bool = False,
@@ -38,6 +42,8 @@ class AsyncPages(Generic[T]):
         self._target = target
         self._field = field
         self._read = read
+        self._after = after
+        self._page_size = page_size
         self._complete = complete  # fetches what a page omits of an item, or finds that it is gone
         self._allow_partial = allow_partial
         self._snapshot = "new" if snapshot else None
@@ -46,24 +52,26 @@ class AsyncPages(Generic[T]):
 
     async def __aiter__(self) -> AsyncIterator[T]:
         self.partial = False
-        after, snapshot = None, self._snapshot
+        page = await self._first_page()
+        self._cursor = page.get("cursor")
         while True:
-            page = await self._page(extend(self._target, limit=_PAGE_SIZE, after=after, snapshot=snapshot))
-            if after is None:
-                self._cursor = page.get("cursor")
             for item in page[self._field]:
                 if self._complete is None:
                     yield self._read(item)
                 elif whole := await self._complete(self._read(item)):
                     yield whole
-            after, snapshot = page.get("next"), page.get("snapshot")
-            if after is None:
+            if (after := page.get("next")) is None:
                 return
+            page = await self._page(after, self._page_size, page.get("snapshot"))
 
     async def all(self) -> list[T]:
         return [item async for item in self]
 
-    async def _page(self, target: str) -> Document:
+    async def _first_page(self) -> Document:
+        return await self._page(self._after, self._page_size, self._snapshot)
+
+    async def _page(self, after: str | None, size: int, snapshot: str | None = None) -> Document:
+        target = extend(self._target, limit=size, after=after, snapshot=snapshot)
         page = await self._connection.get(target)
         retries, pauses = Deadline(self._connection.timeout), backoff()
         while (coverage := Coverage._of(page)).partial and not self._allow_partial:

@@ -8,7 +8,7 @@ from .._wire import Document, Where, conditions, duration, escape, extend, prese
 from ..state import Change, Put
 from ..swarm import Instance, Member, Nearest, Service
 from .connection import Connection
-from .pages import Pages
+from .pages import PAGE_SIZE, Pages
 from .watch import CollectionFeed, Feed, Watch
 
 
@@ -26,10 +26,12 @@ class Members:
         name: str | None = None,
         group: bool = False,
         partial: bool = False,
+        after: str | None = None,
+        page_size: int = PAGE_SIZE,
     ) -> Pages[Member]:
         """Lists members. In a tree each page asks every group, unless `group` selects only the agent's own."""
         target = "members" + query(where=conditions(where), status=status, name=name, group=group)
-        return Pages(self._connection, target, "members", Member._read, allow_partial=partial)
+        return Pages(self._connection, target, "members", Member._read, after, page_size, allow_partial=partial)
 
     def watch(self) -> Watch[Change[Member]]:
         """Watches the agent's group. A member that dies or leaves is a `Put` with that status."""
@@ -87,15 +89,15 @@ class Services:
     def deregister(self, name: str, *, id: str | None = None) -> None:
         self._connection.find(f"services/{escape(name)}" + query(id=id), "DELETE")
 
-    def list(self, *, partial: bool = False) -> Pages[Service]:
-        return Pages(self._connection, "services", "services", _service, allow_partial=partial)
+    def list(self, *, partial: bool = False, after: str | None = None, page_size: int = PAGE_SIZE) -> Pages[Service]:
+        return Pages(self._connection, "services", "services", _service, after, page_size, allow_partial=partial)
 
     def instances(
-        self, name: str, *, where: Where = None, healthy: bool = True, partial: bool = False
+        self, name: str, *, where: Where = None, healthy: bool = True, partial: bool = False, page_size: int = PAGE_SIZE
     ) -> Pages[Instance]:
         """Lists all instances; with `healthy=False` also those that fail their check."""
         target = f"services/{escape(name)}" + _selection(where, healthy, None)
-        return Pages(self._connection, target, "instances", Instance._read, allow_partial=partial)
+        return Pages(self._connection, target, "instances", Instance._read, None, page_size, allow_partial=partial)
 
     def nearest(
         self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True, shuffle: bool = False

@@ -11,7 +11,7 @@ from ..state import Change, Delete, Entry, Put
 from ..writes import Batch
 from .connection import Connection, Headers
 from .large import LargeWatch, ListedValues
-from .pages import Pages
+from .pages import PAGE_SIZE, Pages
 from .watch import CollectionFeed, Watch
 
 _FETCH_SECONDS = 5  # how long an agent waits for a large value that it lacks
@@ -108,14 +108,16 @@ class Entries:
         target, timeout = f"signed-proofs/{escape(key)}{options}", self._connection.timeout + within
         return SignedProof._read(read_document(self._connection.send("GET", target, "none", timeout=timeout)))
 
-    def list(self, prefix: str = "", *, large: bool = False) -> Pages[Entry]:
+    def list(
+        self, prefix: str = "", *, large: bool = False, after: str | None = None, page_size: int = PAGE_SIZE
+    ) -> Pages[Entry]:
         """Lists entries in order. Large values are omitted, unless `large` allows a further read for each.
 
         An entry whose large value is unavailable has no `content`, and a warning is logged.
         """
         target = extend("entries" + self._query, prefix=prefix or None)
         complete = ListedValues(self._get, self._connection.timeout).complete if large else None
-        return Pages(self._connection, target, "entries", self._read, complete=complete)
+        return _EntryPages(self._connection, target, "entries", self._read, after, page_size, complete=complete)
 
     def watch(self, prefix: str = "", *, large: bool = False) -> Watch[Change[Entry]]:
         """With `large`, an entry with a large value is read when it arrives, and may by then be a later version.
@@ -136,6 +138,23 @@ class Entries:
     def _change(self, document: Document) -> Change[Entry]:
         entry = self._read(document["entry"])
         return Delete(entry.key) if document["change"] == "delete" else Put(entry)
+
+
+class _EntryPages(Pages[Entry]):
+    def _first_page(self) -> Document:
+        """A cursor is the stored key in hexadecimal. The first one shows the prefix of a team or of writers."""
+        if not self._after:
+            return self._page(None, self._page_size)
+        page = self._page(None, 1)
+        if not page["entries"] or (first := _hex(self._read(page["entries"][0]).key)) > _hex(self._after):
+            return page
+        if page.get("next") is None:
+            return {"entries": []}
+        return self._page(page["next"].removesuffix(first) + _hex(self._after), self._page_size)
+
+
+def _hex(key: str) -> str:
+    return key.encode(errors="surrogateescape").hex()
 
 
 def _condition(version: str | None, absent: bool = False) -> Headers:

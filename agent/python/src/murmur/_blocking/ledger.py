@@ -8,7 +8,7 @@ from ..errors import MurmurError
 from ..state import Change, Delete, LedgerKey, Put, Snapshot
 from ..writes import Transaction
 from .connection import Connection, Effect
-from .pages import Pages
+from .pages import PAGE_SIZE, Pages
 from .watch import Feed, Watch
 
 
@@ -43,10 +43,12 @@ class Ledger:
             raise transaction._refusal(result)
         return [LedgerKey._read(key) for key in result["results"]]
 
-    def list(self, prefix: str = "", *, snapshot: bool = False) -> Pages[LedgerKey]:
+    def list(
+        self, prefix: str = "", *, snapshot: bool = False, after: str | None = None, page_size: int = PAGE_SIZE
+    ) -> Pages[LedgerKey]:
         """Lists keys in order. With `snapshot`, all are read at one instant; request each page within a minute."""
         target = "ledger" + query(prefix=prefix or None)
-        return Pages(self._connection, target, "keys", LedgerKey._read, snapshot=snapshot)
+        return Pages(self._connection, target, "keys", LedgerKey._read, after, page_size, snapshot=snapshot)
 
     def watch(self, prefix: str = "") -> Watch[Change[LedgerKey]]:
         target = "ledger-watch" + query(prefix=prefix or None)

@@ -9,7 +9,7 @@ from .._wire import ServerEvent, escape, query, read_document
 from ..errors import LockHeld, LockLost, Unavailable
 from ..state import LockState
 from .connection import Connection
-from .pages import Pages
+from .pages import PAGE_SIZE, Pages
 from .runtime import check_callback, finish, sleep
 from .session import Session
 from .watch import Feed, Watch
@@ -150,9 +150,10 @@ class Locks:
     def get(self, name: str) -> LockState:
         return LockState._read(self._connection.get(f"locks/{escape(name)}"))
 
-    def list(self, prefix: str = "") -> Pages[LockState]:
+    def list(self, prefix: str = "", *, after: str | None = None, page_size: int = PAGE_SIZE) -> Pages[LockState]:
         """Lists the locks that are held."""
-        return Pages(self._connection, "locks" + query(prefix=prefix or None), "locks", LockState._read)
+        target = "locks" + query(prefix=prefix or None)
+        return Pages(self._connection, target, "locks", LockState._read, after, page_size)
 
     def watch(self, name: str | None = None, *, prefix: str | None = None) -> Watch[LockState]:
         """Delivers the current holders, and then a lock's state when they change. A short hold may be skipped."""

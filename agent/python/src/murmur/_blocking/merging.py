@@ -7,7 +7,7 @@ from operator import itemgetter
 from .._wire import Document, Value, duration, escape, extend, to_bytes, to_json
 from ..state import Change, Delete, Field, Put
 from .connection import Connection
-from .pages import Pages
+from .pages import PAGE_SIZE, Pages
 from .watch import CollectionFeed, Feed, Watch
 
 
@@ -72,8 +72,8 @@ class Set:
     def contains(self, element: str) -> bool:
         return self._connection.find(self._element(element)) is not None
 
-    def list(self) -> Pages[str]:
-        return Pages(self._connection, self._target, "elements", itemgetter("element"))
+    def list(self, *, after: str | None = None, page_size: int = PAGE_SIZE) -> Pages[str]:
+        return Pages(self._connection, self._target, "elements", itemgetter("element"), after, page_size)
 
     def watch(self) -> Watch[Change[str]]:
         return Watch(self._connection, CollectionFeed(self._target + "/watch", self.list(), _element_change))
@@ -99,8 +99,8 @@ class Map:
         document = self._connection.find(self._field(key))
         return None if document is None else Field._read(document)
 
-    def list(self) -> Pages[Field]:
-        return Pages(self._connection, self._target, "fields", Field._read)
+    def list(self, *, after: str | None = None, page_size: int = PAGE_SIZE) -> Pages[Field]:
+        return Pages(self._connection, self._target, "fields", Field._read, after, page_size)
 
     def watch(self) -> Watch[Change[Field]]:
         return Watch(self._connection, CollectionFeed(self._target + "/watch", self.list(), _field_change))

@@ -69,7 +69,7 @@ class StateTools:
         limit: Limit = 50,
     ) -> StateItems:
         """List keys of the shared state in order, each with the start of its value. `read_state` reads a value."""
-        entries = await head((entry async for entry in self.client.entries.list(prefix) if entry.key > after), limit)
+        entries = await head(self.client.entries.list(prefix, after=after, page_size=limit + 1), limit)
         return listing(map(_item, entries), limit, "Pass the last key as `after`.")
 
     async def write_state(

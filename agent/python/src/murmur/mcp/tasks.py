@@ -119,10 +119,11 @@ class TaskTools:
         Each has the start of its description or result. `get_task` reads all of it.
         """
         space = RESULT_PREFIX if done else PENDING_PREFIX
-        held = set() if done else {lock.name async for lock in self._client.locks.list(LOCK_PREFIX + prefix)}
+        locks = self._client.locks.list(LOCK_PREFIX + prefix, after=LOCK_PREFIX + after)
+        held = set() if done else {lock.name async for lock in locks}
         items = []
         for key in await head(
-            (k async for k in self._client.ledger.list(space + prefix) if k.key > space + after), limit
+            self._client.ledger.list(space + prefix, after=space + after, page_size=limit + 1), limit
         ):
             task, text = key.key.removeprefix(space), preview(key.value.decode(errors="replace"))
             items.append(
@@ -136,7 +137,7 @@ class TaskTools:
         """List the tasks that are being worked on, and who holds each."""
         claims = (
             Claim(task=lock.name.removeprefix(LOCK_PREFIX), agent=h.owner, comment=preview(h.value), token=h.token)
-            for lock in await head(self._client.locks.list(LOCK_PREFIX + prefix), limit)
+            for lock in await head(self._client.locks.list(LOCK_PREFIX + prefix, page_size=limit + 1), limit)
             for h in lock.holders
         )
         return listing(claims, limit, "Use a longer `prefix`.")
@@ -162,7 +163,7 @@ class TaskTools:
             async with contextlib.AsyncExitStack() as undo:
                 lock = await self._client.lock(LOCK_PREFIX + task, ttl=self._ttl, wait=0, value=comment).acquire()
                 undo.push_async_callback(lock.release)
-                state = await self._state(task)
+                state = await self._state(task, writes=True)
                 if state["status"] == "done":
                     # A server of release 0.3 leaves the task that it finishes on the list.
                     await self._client.ledger.delete(PENDING_PREFIX + task)
@@ -173,7 +174,7 @@ class TaskTools:
                 self._undos.add(context.request_id, lambda: self._lose(held, ", because its request was cancelled"))
                 return cast(ClaimOutcome, {"claimed": True, "handle": handle, "token": lock.token, **state})
         except LockHeld:
-            return _refused(await self._state(task))
+            return _refused(await self._state(task, writes=True))
         finally:
             self._claiming -= 1
 
@@ -218,11 +219,15 @@ class TaskTools:
             )
             self._end(held)
 
-    async def _state(self, task: str, offset: int = 0) -> TaskState:
+    async def _state(self, task: str, offset: int = 0, *, writes: bool = False) -> TaskState:
         # In this order, a task that is finished meanwhile cannot appear free.
         holders = (await self._client.locks.get(LOCK_PREFIX + task)).holders
-        pending = await self._client.ledger.get(PENDING_PREFIX + task)
-        done = await self._client.ledger.get(RESULT_PREFIX + task)
+        ledger, keys = self._client.ledger, (PENDING_PREFIX + task, RESULT_PREFIX + task)
+        if writes:  # a transaction needs that role, even if it only reads
+            read = await ledger.commit(Transaction().get(keys[0]).get(keys[1]))
+            pending, done = (key if key.version else None for key in read)
+        else:
+            pending, done = [await ledger.get(key) for key in keys]
         state = TaskState(status="done" if done else "held" if holders else "free", partial=False)
         if done:
             state["result"] = value_text(done.value, state, offset)
