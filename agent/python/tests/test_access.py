@@ -11,6 +11,7 @@ from conftest import Swarm
 from murmur import AsyncClient, Client, Denied, MurmurError, NotFound, Put
 from relay import Relay
 from support import TIMEOUT, first, launcher, lone_agent
+from test_transports import done
 
 
 @dataclass(frozen=True)
@@ -66,10 +67,26 @@ async def test_a_token_limits_what_a_client_may_do(guarded: Guarded) -> None:
             await client.entries.watch().__aenter__()
 
 
-def test_an_untrusted_certificate_is_not_retried(guarded: Guarded) -> None:
-    with Client(guarded.api, timeout=TIMEOUT) as client, pytest.raises(MurmurError, match="MURMUR_CA") as failure:
-        client.version()
-    assert type(failure.value) is MurmurError
+@pytest.mark.anyio
+async def test_an_untrusted_certificate_is_not_retried(guarded: Guarded) -> None:
+    with Client(guarded.api, timeout=TIMEOUT) as client:
+        async with AsyncClient(guarded.api, timeout=TIMEOUT) as other:
+            for request in client.version, other.version, lambda: client.calls.call("any"):
+                with pytest.raises(MurmurError, match="MURMUR_CA") as failure:
+                    await done(request())
+                assert type(failure.value) is MurmurError
+
+
+def test_calls_use_tls_and_the_token(guarded: Guarded, name: str) -> None:
+    writer, reader = (
+        Client(guarded.api, token=each, ca=guarded.ca, timeout=TIMEOUT) for each in (guarded.writer, guarded.reader)
+    )
+    with writer, reader, writer.calls.serve(name)(lambda call: call.value):
+        for request in b"short", b"long" * 100_000:
+            assert writer.calls.call(name, request, wait=True).value == request
+        for refused in lambda: reader.calls.call(name), reader.calls.serve(name)(lambda _: "").run:
+            with pytest.raises(Denied):
+                refused()
 
 
 def test_a_missing_feature_is_not_mistaken_for_a_missing_key(guarded: Guarded) -> None:

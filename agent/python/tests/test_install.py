@@ -13,7 +13,7 @@ from support import CHECKOUT, PROJECT
 
 PROGRAM = """
 import importlib.metadata, pathlib, sys
-sys.modules["mcp"] = None  # the extra is not needed
+sys.modules["mcp"] = sys.modules["aiohttp"] = None  # the blocking client needs neither
 import murmur
 folder = pathlib.Path(murmur.__file__).parent
 assert (folder / "py.typed").exists()
@@ -58,4 +58,4 @@ def install(source: str, folder: Path) -> Path:
 def test_the_installed_package_reaches_an_agent(swarm: Swarm, tmp_path: Path, source: str) -> None:
     site = install(source, tmp_path)
     printed = run(sys.executable, "-c", PROGRAM, cwd=tmp_path, PYTHONPATH=str(site), MURMUR_API=swarm.apis[0])
-    assert printed.splitlines() == [str(site), "httpx>=0.28,<1", swarm.names[0]]
+    assert printed.splitlines() == [str(site), "aiohttp>=3.14,<4", swarm.names[0]]

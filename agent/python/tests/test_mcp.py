@@ -240,7 +240,7 @@ async def test_a_claim_that_outlasts_its_cancellation_is_not_held(aclient: murmu
     cancelled, claimed = asyncio.Event(), asyncio.Event()
 
     async def claim_after_the_cancellation(ctx: ServerRequestContext[Any, Any], call_next: CallNext) -> HandlerResult:
-        """As httpcore does for a moment, when it ends a response."""
+        """As a cleanup does, which runs to its end."""
         if ctx.method == "notifications/cancelled":
             cancelled.set()
         with anyio.CancelScope(shield=True):

@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 PACKAGE = Path(__file__).resolve().parents[1] / "src" / "murmur"
-WRITTEN_FOR_EACH = {"__init__.py", "runtime.py"}
+WRITTEN_FOR_EACH = {"__init__.py", "runtime.py", "transport.py"}
 RULES = [
     (r"\basync (def|with|for)\b", r"\1"),
     (r"\bawait ", ""),
@@ -14,8 +14,6 @@ RULES = [
     (r"\bAwaitable, ", ""),
     (r"Async(?=[A-Z])", ""),
     (r"\b__a(enter|exit|iter|next)__\b", r"__\1__"),
-    (r"\.a(close|read|iter_raw)\(", r".\1("),
-    (r"\bhandle_async_request\b", "handle_request"),
     (r"\basynccontextmanager\b", "contextmanager"),
 ]
 

@@ -12,6 +12,7 @@ from urllib.parse import SplitResult, quote, urlsplit
 from .errors import MurmurError, OutcomeUnknown, Unavailable
 
 DEFAULT_API = "http://127.0.0.1:7947"
+KEEP_ALIVE_SECONDS = 15  # far less than the agent's, so that no request meets the end of its connection
 
 
 class Endpoint:

@@ -1,22 +1,21 @@
 """Requests to one agent, and their retries."""
 
 import os
-import ssl
 import threading
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, suppress
-from functools import partial
-from typing import Literal, TypeAlias
+from typing import TYPE_CHECKING, Literal, TypeAlias
 
-import httpx
-
-from .. import _fork, _trace
+from .. import _trace
 from .._channel import OpenCalls
 from .._clock import Deadline, backoff, now
 from .._endpoint import Endpoint
 from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
 from .runtime import Flag, Loop, Semaphore, sleep, spawn
+
+if TYPE_CHECKING:
+    from .transport import AsyncTransport
 
 Effect: TypeAlias = Literal["none", "idempotent", "counted", "once"]
 """What a request changes, and so whether it may be repeated after a lost response.
@@ -25,7 +24,7 @@ Effect: TypeAlias = Literal["none", "idempotent", "counted", "once"]
 what another client wrote in between. A `counted` one has an id, and counts once if each retry states its age.
 """
 
-Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
+Headers: TypeAlias = Sequence[tuple[str, str]]
 
 _CONCURRENT_REQUESTS = 32
 _NOT_RETRIED = (
@@ -39,23 +38,13 @@ _WATCH_IDLE_SECONDS = 45.0
 
 
 class AsyncConnection:
-    """Uses httpx's transports without its client, and so without cookies, redirects or proxies.
-
-    Each transport has one connection. A stack of them costs the same at any size, whereas httpx's own pool polls every
-    connection on every request.
-    """
+    """Keeps a stack of idle transports, which costs the same at any size."""
 
     def __init__(self, endpoint: Endpoint, timeout: float) -> None:
         self.endpoint = endpoint
         self.timeout = timeout
         self.silence = max(timeout, _WATCH_IDLE_SECONDS)
         self._closed = False
-        self._url = httpx.URL(scheme="https" if endpoint.tls else "http", host=endpoint.host, port=endpoint.port)
-        # Loading the system's authorities is slow, so plain HTTP gets an empty context.
-        self._options: Document = {
-            "verify": endpoint.tls or ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT),
-            "uds": endpoint.file,
-        }
         self._reset()
 
     def _reset(self) -> None:
@@ -66,7 +55,7 @@ class AsyncConnection:
 
     def _forget_sockets(self) -> None:
         # Sessions keep their own, so that a burst of calls cannot make a renewal wait for a new connection.
-        self._idle: dict[bool, list[httpx.AsyncHTTPTransport]] = {False: [], True: []}
+        self._idle: dict[bool, list[AsyncTransport]] = {False: [], True: []}
         self._slots = Semaphore(_CONCURRENT_REQUESTS)
         self._calls: OpenCalls | None = None
         self._opening = threading.RLock()
@@ -171,49 +160,64 @@ class AsyncConnection:
             raise OutcomeUnknown(f"its retry was refused: {error}", "refused", error.status) from error
 
     async def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
-        return (await self.exchange(method, target, body, headers, timeout)).content
-
-    async def exchange(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> httpx.Response:
         """Sends a request once."""
         self._check_process()
-        request = self._request(method, target, body, headers, timeout, timeout)
+        self.check_open()
         idle = self._idle[target.startswith("sessions")]
         try:
             transport = idle.pop()
         except IndexError:
-            transport = httpx.AsyncHTTPTransport(**self._options)
+            transport = self._new_transport()
         reusable = False
         try:
-            response = await transport.handle_async_request(request)
-            await response.aread()
+            status = await self._request(transport, method, target, body, headers, timeout)
+            retry_after = transport.header("Retry-After") if status == 429 else ""
+            content = await transport.read_all(timeout)
             reusable = not self._closed and len(idle) < 2 * _CONCURRENT_REQUESTS
-        except httpx.TransportError as error:
-            raise self._failure(error) from error
+        except transport.errors as error:
+            raise self.endpoint.failure(error, sent=transport.sent) from error
         finally:
             if reusable:
                 idle.append(transport)
             else:
-                await transport.aclose()
+                await transport.close()
         # An agent that is not ready still describes its health.
-        if response.status_code < 300 or (response.status_code == 503 and target == "health"):
-            return response
-        raise await self._problem(response)
+        if status < 300 or (status == 503 and target == "health"):
+            return content
+        raise await self._problem(status, retry_after, content)
 
     @asynccontextmanager
-    async def stream(self, target: str) -> AsyncIterator[httpx.Response]:
+    async def stream(self, target: str) -> AsyncIterator["AsyncTransport"]:
         """Opens a stream of server-sent events, on a connection of its own."""
-        request = self._request("GET", target, b"", (), self.timeout, self.silence)
+        self.check_open()
+        transport = self._new_transport()
         try:
-            async with httpx.AsyncHTTPTransport(**self._options) as transport:
-                response = await transport.handle_async_request(request)
-                if response.status_code != 200:
-                    raise await self._problem(response)
-                yield response
-        except httpx.TransportError as error:
-            raise self._failure(error) from error
+            if (status := await self._request(transport, "GET", target, b"", (), self.timeout)) != 200:
+                raise await self._problem(
+                    status, transport.header("Retry-After"), await transport.read_all(self.timeout)
+                )
+            yield transport
+        except transport.errors as error:
+            raise self.endpoint.failure(error, sent=transport.sent) from error
+        finally:
+            await transport.close()
 
-    async def _problem(self, response: httpx.Response) -> MurmurError:
-        problem = read_problem(response.status_code, await response.aread(), response.headers.get("Retry-After", ""))
+    def _new_transport(self) -> "AsyncTransport":
+        from .transport import AsyncTransport  # late, so that a blocking program does not spend 0.2 s on aiohttp
+
+        return AsyncTransport(self.endpoint)
+
+    async def _request(
+        self, transport: "AsyncTransport", method: str, target: str, body: bytes, headers: Headers, timeout: float
+    ) -> int:
+        for name, value in headers:
+            if not (value.isascii() and value.isprintable()):
+                raise MurmurError(f"the request is not valid HTTP: {name} is {value!r}", "bad-request")
+        all_headers = {**self.endpoint.headers, **_trace.headers(), **dict(headers)}
+        return await transport.request(method, self.endpoint.prefix + target, body, all_headers, timeout)
+
+    async def _problem(self, status: int, retry_after: str, body: bytes) -> MurmurError:
+        problem = read_problem(status, body, retry_after)
         if problem.kind == "leaving":  # only a new connection reaches a job's next gateway
             await self._close_idle()
         return problem
@@ -231,46 +235,8 @@ class AsyncConnection:
         for idle in self._idle.values():
             with suppress(IndexError):  # another thread may take the last one
                 while True:
-                    await idle.pop().aclose()
+                    await idle.pop().close()
 
     def check_open(self) -> None:
         if self._closed:
             raise MurmurError("the client is closed", "client-closed")
-
-    async def _track(self, forks: int, step: str, details: Document) -> None:
-        if step.startswith("connection.") and (stream := details.get("return_value")):
-            try:
-                _fork.track(stream, stream.get_extra_info("socket"), forks)
-            except ConnectionError as error:
-                await stream.aclose()
-                raise httpx.ConnectError(str(error)) from None
-
-    def _request(
-        self, method: str, target: str, body: bytes, headers: Headers, timeout: float, read_timeout: float
-    ) -> httpx.Request:
-        self.check_open()
-        endpoint = self.endpoint
-        length = () if method == "GET" else ((b"Content-Length", b"%d" % len(body)),)
-        return httpx.Request(
-            method,
-            self._url,
-            headers=[*_encoded(endpoint.headers | _trace.headers()), *length, *headers],
-            stream=httpx.ByteStream(body),
-            extensions={
-                # A raw target is neither parsed nor normalised, so the key ".." arrives as it is.
-                "target": (endpoint.prefix + target).encode(),
-                "timeout": {"connect": timeout, "write": timeout, "read": read_timeout},
-                "trace": partial(self._track, _fork.count),
-            },
-        )
-
-    def _failure(self, error: httpx.TransportError) -> MurmurError:
-        if isinstance(error, httpx.LocalProtocolError):
-            return MurmurError(f"the request is not valid HTTP: {error}", "bad-request")
-        if isinstance(error, httpx.ConnectError | httpx.ConnectTimeout):
-            return self.endpoint.failure(error, sent=False)
-        return self.endpoint.failure(TimeoutError() if isinstance(error, httpx.TimeoutException) else error, sent=True)
-
-
-def _encoded(headers: dict[str, str]) -> Headers:
-    return [(name.encode(), value.encode()) for name, value in headers.items()]

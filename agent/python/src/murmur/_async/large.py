@@ -7,9 +7,7 @@ import threading
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TypeAlias
-
-import httpx
+from typing import TYPE_CHECKING, TypeAlias
 
 from .._clock import Deadline, backoff, now
 from .._wire import ServerEvent
@@ -18,6 +16,9 @@ from ..state import Change, Delete, Entry, Put, Snapshot
 from .connection import AsyncConnection
 from .runtime import Background, Flag, finish, sleep
 from .watch import BUFFERED_ITEMS, AsyncFeed, AsyncWatch, with_context
+
+if TYPE_CHECKING:
+    from .transport import AsyncTransport
 
 Read: TypeAlias = Callable[[str], Awaitable[Entry | None]]
 """Reads a key, and makes one attempt to read its large value."""
@@ -104,7 +105,7 @@ class AsyncLargeWatch(AsyncWatch[Change[Entry]]):
         for read in list(self._reads.values()):
             await read.stop()
 
-    async def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+    async def _receive(self, event: ServerEvent, response: "AsyncTransport") -> None:
         self._scheduler = self._scheduler or Background("murmur-values", self._schedule)
         for change in await self._feed.handle(event):
             if isinstance(change, Snapshot):

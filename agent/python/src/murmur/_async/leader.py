@@ -2,16 +2,18 @@
 
 import contextlib
 from collections.abc import Sequence
-
-import httpx
+from typing import TYPE_CHECKING
 
 from .._clock import now
 from .._wire import Document, ServerEvent, read_document
 from ..errors import MurmurError
 from ..swarm import Leader
 from .connection import AsyncConnection
-from .runtime import Background, Flag, interrupt
+from .runtime import Background, Flag
 from .watch import AsyncFeed, AsyncWatch
+
+if TYPE_CHECKING:
+    from .transport import AsyncTransport
 
 
 class AsyncLeaderWatch(AsyncWatch[Leader]):
@@ -22,13 +24,13 @@ class AsyncLeaderWatch(AsyncWatch[Leader]):
         self._target = "leader" + level
         self._guard: tuple[Flag, Background] | None = None
 
-    async def _read(self, response: httpx.Response) -> None:
+    async def _read(self, response: "AsyncTransport") -> None:
         try:
             await super()._read(response)
         finally:
             await self._stop_guard()
 
-    async def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+    async def _receive(self, event: ServerEvent, response: "AsyncTransport") -> None:
         await super()._receive(event, response)
         await self._stop_guard()
         if event.data.get("acts"):
@@ -41,7 +43,7 @@ class AsyncLeaderWatch(AsyncWatch[Leader]):
             guard[0].set()
             await guard[1].stop()
 
-    async def _keep(self, end: float, stopped: Flag, response: httpx.Response) -> None:
+    async def _keep(self, end: float, stopped: Flag, response: "AsyncTransport") -> None:
         """Breaks the stream at the lease's end. A renewal counts from when it was asked for."""
         while (sent := now()) < end:
             with contextlib.suppress(MurmurError):
@@ -49,7 +51,7 @@ class AsyncLeaderWatch(AsyncWatch[Leader]):
                 end = sent + _lease_left(leader) if leader["acts"] else end
             if await stopped.wait_for(max(0.005, (end - now()) / 3)):
                 return
-        interrupt(response)
+        response.interrupt()
 
 
 class _AsyncLeaderFeed(AsyncFeed[Leader]):

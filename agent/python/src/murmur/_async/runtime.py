@@ -3,18 +3,15 @@
 import asyncio
 import contextlib
 import inspect
-import socket
 from asyncio import Future, Semaphore, sleep
 from collections import deque
 from collections.abc import Awaitable, Callable
 from typing import Any, Generic, TypeVar
 
-import httpx
-
 from .._trace import background
 
 __all__ = ["Background", "Flag", "Future", "Inbox", "Loop", "Semaphore"]
-__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep", "spawn"]
+__all__ += ["check_callback", "concurrently", "finish", "notify", "sleep", "spawn"]
 
 T = TypeVar("T")
 
@@ -109,13 +106,6 @@ async def finish(cleanup: Callable[[], Awaitable[None]]) -> None:
     if cancelled:
         raise cancelled
     task.result()
-
-
-def interrupt(response: httpx.Response) -> None:
-    """Ends another task's read of the response. It copies the socket, because uvloop's own has no `shutdown`."""
-    own = response.extensions["network_stream"].get_extra_info("socket")
-    with contextlib.suppress(OSError), socket.fromfd(own.fileno(), own.family, own.type) as copy:
-        copy.shutdown(socket.SHUT_RDWR)
 
 
 def concurrently(calls: Any) -> contextlib.AbstractContextManager[Callable[..., Future[Any]]]:

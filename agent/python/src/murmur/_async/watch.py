@@ -5,9 +5,7 @@ import os
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Generic, Self, TypeVar
-
-import httpx
+from typing import TYPE_CHECKING, Generic, Self, TypeVar
 
 from .._clock import Deadline, backoff
 from .._trace import Traced
@@ -16,7 +14,10 @@ from ..errors import MurmurError, OutcomeUnknown, Unavailable
 from ..state import Change, Snapshot
 from .connection import AsyncConnection
 from .pages import AsyncPages
-from .runtime import Background, Flag, finish, interrupt
+from .runtime import Background, Flag, finish
+
+if TYPE_CHECKING:
+    from .transport import AsyncTransport
 
 T = TypeVar("T")
 
@@ -90,7 +91,7 @@ class AsyncWatch(Generic[T]):
         self._feed = feed
         self._items: deque[T] = deque()
         self._failure: Exception | None = None
-        self._response: httpx.Response | None = None
+        self._response: AsyncTransport | None = None
         self._reader: Background | None = None
         self._process = 0
         self._started, self._closed, self._readable, self._writable = Flag(), Flag(), Flag(), Flag()
@@ -139,7 +140,7 @@ class AsyncWatch(Generic[T]):
         if not self._is_own():
             return  # the socket is the parent's
         if response := self._response:
-            interrupt(response)
+            response.interrupt()
         if self._reader:
             await finish(self._reader.stop)
 
@@ -210,17 +211,17 @@ class AsyncWatch(Generic[T]):
                 self._response = None
         raise Unavailable("the agent ended the watch", "disconnected")
 
-    async def _read(self, response: httpx.Response) -> None:
+    async def _read(self, response: "AsyncTransport") -> None:
         if not self._feed.sends_ready:
             self._started.set()
         parser = EventParser()
-        async for chunk in response.aiter_raw():
+        while chunk := await response.read(self._connection.silence):
             for event in parser.feed(chunk):
                 await self._receive(event, response)
                 self._started.set()
                 await self._wait_for_room()
 
-    async def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+    async def _receive(self, event: ServerEvent, response: "AsyncTransport") -> None:
         self._deliver([with_context(item, event) for item in await self._feed.handle(event)])
 
     def _deliver(self, items: Sequence[T]) -> None:

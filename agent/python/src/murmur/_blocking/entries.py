@@ -42,7 +42,7 @@ class Entries:
             if document["kind"] == "inline":
                 return self._read(document)
             try:
-                headers = [(b"Accept", b"application/octet-stream"), *_condition(document["version"])]
+                headers = [("Accept", "application/octet-stream"), *_condition(document["version"])]
                 if retry:
                     return self._read(document, connection.send("GET", target, "none", headers=headers))
                 timeout = connection.timeout + _FETCH_SECONDS
@@ -158,5 +158,5 @@ def _hex(key: str) -> str:
 
 
 def _condition(version: str | None, absent: bool = False) -> Headers:
-    headers = [] if version is None else [(b"If-Match", f'"{version}"'.encode())]
-    return [*headers, (b"If-None-Match", b"*")] if absent else headers
+    headers = [] if version is None else [("If-Match", f'"{version}"')]
+    return [*headers, ("If-None-Match", "*")] if absent else headers

@@ -8,9 +8,7 @@ import threading
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TypeAlias
-
-import httpx
+from typing import TYPE_CHECKING, TypeAlias
 
 from .._clock import Deadline, backoff, now
 from .._wire import ServerEvent
@@ -19,6 +17,9 @@ from ..state import Change, Delete, Entry, Put, Snapshot
 from .connection import Connection
 from .runtime import Background, Flag, finish, sleep
 from .watch import BUFFERED_ITEMS, Feed, Watch, with_context
+
+if TYPE_CHECKING:
+    from .transport import Transport
 
 Read: TypeAlias = Callable[[str], Entry | None]
 """Reads a key, and makes one attempt to read its large value."""
@@ -105,7 +106,7 @@ class LargeWatch(Watch[Change[Entry]]):
         for read in list(self._reads.values()):
             read.stop()
 
-    def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+    def _receive(self, event: ServerEvent, response: "Transport") -> None:
         self._scheduler = self._scheduler or Background("murmur-values", self._schedule)
         for change in self._feed.handle(event):
             if isinstance(change, Snapshot):

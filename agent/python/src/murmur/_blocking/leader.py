@@ -3,16 +3,18 @@
 
 import contextlib
 from collections.abc import Sequence
-
-import httpx
+from typing import TYPE_CHECKING
 
 from .._clock import now
 from .._wire import Document, ServerEvent, read_document
 from ..errors import MurmurError
 from ..swarm import Leader
 from .connection import Connection
-from .runtime import Background, Flag, interrupt
+from .runtime import Background, Flag
 from .watch import Feed, Watch
+
+if TYPE_CHECKING:
+    from .transport import Transport
 
 
 class LeaderWatch(Watch[Leader]):
@@ -23,13 +25,13 @@ class LeaderWatch(Watch[Leader]):
         self._target = "leader" + level
         self._guard: tuple[Flag, Background] | None = None
 
-    def _read(self, response: httpx.Response) -> None:
+    def _read(self, response: "Transport") -> None:
         try:
             super()._read(response)
         finally:
             self._stop_guard()
 
-    def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+    def _receive(self, event: ServerEvent, response: "Transport") -> None:
         super()._receive(event, response)
         self._stop_guard()
         if event.data.get("acts"):
@@ -42,7 +44,7 @@ class LeaderWatch(Watch[Leader]):
             guard[0].set()
             guard[1].stop()
 
-    def _keep(self, end: float, stopped: Flag, response: httpx.Response) -> None:
+    def _keep(self, end: float, stopped: Flag, response: "Transport") -> None:
         """Breaks the stream at the lease's end. A renewal counts from when it was asked for."""
         while (sent := now()) < end:
             with contextlib.suppress(MurmurError):
@@ -50,7 +52,7 @@ class LeaderWatch(Watch[Leader]):
                 end = sent + _lease_left(leader) if leader["acts"] else end
             if stopped.wait_for(max(0.005, (end - now()) / 3)):
                 return
-        interrupt(response)
+        response.interrupt()
 
 
 class _LeaderFeed(Feed[Leader]):

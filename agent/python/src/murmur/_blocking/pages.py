@@ -14,7 +14,7 @@ from .runtime import sleep
 T = TypeVar("T")
 
 PAGE_SIZE = 1000
-_ASK_AGAIN = [(b"Cache-Control", b"no-cache")]
+_ASK_AGAIN = [("Cache-Control", "no-cache")]
 
 
 class Pages(Generic[T]):

@@ -4,7 +4,6 @@ import asyncio
 import contextlib
 import inspect
 import queue
-import socket
 import threading
 from collections.abc import Callable, Coroutine, Iterator
 from concurrent.futures import Future
@@ -12,14 +11,12 @@ from threading import Semaphore
 from time import sleep
 from typing import Any, TypeVar
 
-import httpx
-
 from .._async.calls import AsyncCalls
 from .._async.connection import AsyncConnection
 from .._trace import background
 
 __all__ = ["Background", "Flag", "Future", "Inbox", "Loop", "Semaphore"]
-__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep", "spawn"]
+__all__ += ["check_callback", "concurrently", "finish", "notify", "sleep", "spawn"]
 
 T = TypeVar("T")
 
@@ -71,13 +68,6 @@ def notify(callback: Callable[[], object]) -> None:
 
 def finish(cleanup: Callable[[], None]) -> None:
     cleanup()
-
-
-def interrupt(response: httpx.Response) -> None:
-    """Ends another thread's read of the response, which closing the socket would not do."""
-    with contextlib.suppress(OSError):
-        # SSLSocket.shutdown would take the TLS state away from the reader.
-        socket.socket.shutdown(response.extensions["network_stream"].get_extra_info("socket"), socket.SHUT_RDWR)
 
 
 @contextlib.contextmanager

@@ -6,9 +6,7 @@ import os
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Generic, Self, TypeVar
-
-import httpx
+from typing import TYPE_CHECKING, Generic, Self, TypeVar
 
 from .._clock import Deadline, backoff
 from .._trace import Traced
@@ -17,7 +15,10 @@ from ..errors import MurmurError, OutcomeUnknown, Unavailable
 from ..state import Change, Snapshot
 from .connection import Connection
 from .pages import Pages
-from .runtime import Background, Flag, finish, interrupt
+from .runtime import Background, Flag, finish
+
+if TYPE_CHECKING:
+    from .transport import Transport
 
 T = TypeVar("T")
 
@@ -91,7 +92,7 @@ class Watch(Generic[T]):
         self._feed = feed
         self._items: deque[T] = deque()
         self._failure: Exception | None = None
-        self._response: httpx.Response | None = None
+        self._response: Transport | None = None
         self._reader: Background | None = None
         self._process = 0
         self._started, self._closed, self._readable, self._writable = Flag(), Flag(), Flag(), Flag()
@@ -140,7 +141,7 @@ class Watch(Generic[T]):
         if not self._is_own():
             return  # the socket is the parent's
         if response := self._response:
-            interrupt(response)
+            response.interrupt()
         if self._reader:
             finish(self._reader.stop)
 
@@ -211,17 +212,17 @@ class Watch(Generic[T]):
                 self._response = None
         raise Unavailable("the agent ended the watch", "disconnected")
 
-    def _read(self, response: httpx.Response) -> None:
+    def _read(self, response: "Transport") -> None:
         if not self._feed.sends_ready:
             self._started.set()
         parser = EventParser()
-        for chunk in response.iter_raw():
+        while chunk := response.read(self._connection.silence):
             for event in parser.feed(chunk):
                 self._receive(event, response)
                 self._started.set()
                 self._wait_for_room()
 
-    def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+    def _receive(self, event: ServerEvent, response: "Transport") -> None:
         self._deliver([with_context(item, event) for item in self._feed.handle(event)])
 
     def _deliver(self, items: Sequence[T]) -> None:
