@@ -12,7 +12,7 @@ from concurrent.futures import Future
 from typing import Any, TypeAlias
 
 from ._async.connection import AsyncConnection
-from ._async.runtime import Flag, finish
+from ._async.runtime import Flag
 from ._channel import Channel
 from ._clock import AgentClock, Deadline, backoff
 from ._frames import CALL, CANCEL, CREDIT, FAILURE, MOVE, PART, PART_COST, READY, RESPONSE, WINDOW, Frame
@@ -35,21 +35,41 @@ class _Run:
 
     def __init__(self, channel: Channel, function: Function, id: int, call: Call) -> None:
         self._channel, self._function, self.id, self.call = channel, function, id, call
-        self.work: asyncio.Task[None] | None = None
-        """Set once it has started, because a task that is cancelled earlier would not respond."""
+        self.task: asyncio.Task[None]
+        self.interruptible = False  # not before its task has started, which would then not respond, nor on a thread
         self.streams = False
         self._uncredited = 0
         self._credited: asyncio.Event | None = None
 
     async def response(self, on_loop: bool) -> bytes:
         self._loop = asyncio.get_running_loop()
-        result = self._start() if on_loop else await _thread(self._start)
+        result = self._start() if on_loop else await self._start_on_thread()
         if not isinstance(result, AsyncIterator):
             return to_body(await result if inspect.isawaitable(result) else result, "response")
         async with contextlib.aclosing(result) if isinstance(result, AsyncGenerator) else contextlib.nullcontext():
             async for part in result:
                 await self._send(part)
         return b""
+
+    async def _start_on_thread(self) -> Any:
+        """Unlike `asyncio.to_thread`, it has no pool to queue in, and a cancellation waits for the function's end."""
+        ended, outcome = asyncio.Event(), Future[Any]()
+
+        def run() -> None:
+            try:
+                outcome.set_result(self._start())
+            except BaseException as error:
+                outcome.set_exception(error)
+            with contextlib.suppress(RuntimeError):  # the loop has ended
+                self._loop.call_soon_threadsafe(ended.set)
+
+        self.interruptible = False
+        threading.Thread(target=contextvars.copy_context().run, args=(run,), name="murmur-call", daemon=True).start()
+        await ended.wait()
+        self.interruptible = True
+        if self.call.cancelled:
+            raise asyncio.CancelledError
+        return outcome.result()
 
     def _start(self) -> Any:
         """A generator stays on one thread, because it may have thread-local state."""
@@ -84,8 +104,8 @@ class _Run:
         if not self.call.cancelled:  # a second cancellation would interrupt the function's cleanup
             self.call._cancelled.set()
             self.credit(0)
-            if self.work:
-                self.work.cancel()
+            if self.interruptible:
+                self.task.cancel()
 
 
 class _Attachment:
@@ -95,7 +115,6 @@ class _Attachment:
         self._serving, self._channel = serving, channel
         self._clock = AgentClock()
         self._runs: dict[int, _Run] = {}
-        self._tasks: dict[int, asyncio.Task[None]] = {}
         self._id, self._ready = 0, asyncio.Event()
         self.left = asyncio.get_running_loop().create_future()
         """Done when it gets no more calls: with the error of its connection, or with none if its job moves."""
@@ -120,7 +139,8 @@ class _Attachment:
     def _receive(self, frame: Frame) -> None:
         if frame.kind == CALL:
             run = _Run(self._channel, self._serving.function, frame.id, Call._read(frame, self._clock))
-            self._runs[frame.id], self._tasks[frame.id] = run, asyncio.create_task(self._work(run))
+            self._runs[frame.id] = run
+            run.task = asyncio.create_task(self._work(run))
         elif frame.kind == READY:
             self._id = frame.id
             self._clock.delay(int(frame.texts[0]))
@@ -139,7 +159,7 @@ class _Attachment:
         kind, texts, body, posted = FAILURE, [], b"the worker cancelled it", False
         try:
             if not call.cancelled:
-                run.work = self._tasks[run.id]
+                run.interruptible = True
                 async with serving.places:
                     with call.trace() if call.traceparent or call.baggage else contextlib.nullcontext():
                         response = await run.response(serving.on_loop)
@@ -155,7 +175,7 @@ class _Attachment:
         finally:
             if not posted:
                 self._channel.send(kind, run.id, texts, body)
-            del self._runs[run.id], self._tasks[run.id]
+            del self._runs[run.id]
 
     async def _post(self, id: int, response: bytes) -> bool:
         """A request waits until the agent has memory for a long response, whereas a frame would be dropped."""
@@ -179,8 +199,8 @@ class _Attachment:
             self._channel.end()
 
     async def _finish_calls(self) -> None:
-        while self._tasks:
-            await asyncio.wait(self._tasks.values())
+        while self._runs:
+            await asyncio.wait([run.task for run in self._runs.values()])
 
     async def _close_if_silent(self) -> None:
         while (left := self._channel.heard + self._serving.connection.silence - time.monotonic()) > 0:
@@ -255,23 +275,3 @@ def _describe(error: BaseException) -> str:
 
 def _message(text: str) -> bytes:
     return text[:_MESSAGE_CHARS_MAX].encode(errors="replace")
-
-
-async def _thread(function: Callable[[], object]) -> Any:
-    """Unlike `asyncio.to_thread`, it has no pool to queue in, and a cancellation waits for the function's end."""
-    loop, done, outcome = asyncio.get_running_loop(), asyncio.Event(), Future[Any]()
-
-    def run() -> None:
-        try:
-            outcome.set_result(function())
-        except BaseException as error:
-            outcome.set_exception(error)
-        with contextlib.suppress(RuntimeError):  # the loop has ended
-            loop.call_soon_threadsafe(done.set)
-
-    async def wait() -> None:
-        await done.wait()
-
-    threading.Thread(target=contextvars.copy_context().run, args=(run,), name="murmur-call", daemon=True).start()
-    await finish(wait)
-    return outcome.result()
