@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import contextvars
 import queue
 import re
 import signal
@@ -144,6 +145,22 @@ def test_a_long_response_arrives_if_its_request_is_lost_or_refused(
             fault(b"POST /v1/call-responses/")
             assert when_free(client, name, "x") == "x" * 100_000
         assert relay.count(b"POST /v1/call-responses/") == 3
+
+
+def test_a_worker_reuses_its_threads_but_not_their_context_and_ends_them(client: Client, name: str) -> None:
+    threads, seen = set[threading.Thread](), contextvars.ContextVar("seen", default="")
+
+    @client.calls.serve(name, concurrency=2)
+    def worker(call: Call) -> str:
+        threads.add(threading.current_thread())
+        seen.set(seen.get() + call.text)
+        return seen.get()
+
+    with worker:
+        assert "".join(each.text for each in client.calls.map(name, list("abcdefgh"))) == "abcdefgh"
+    for thread in threads:
+        thread.join(TIMEOUT)
+    assert len(threads) <= 2 and not any(thread.is_alive() for thread in threads)
 
 
 def test_threads_share_one_channel(client: Client, relay: Relay, relayed: Client, name: str) -> None:

@@ -5,6 +5,7 @@ import contextlib
 import contextvars
 import inspect
 import logging
+import queue
 import threading
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Generator, Iterator
@@ -30,20 +31,57 @@ _LONG_BYTES = 16_384
 _STABLE_SECONDS = 0.25  # calls fail while a worker is away, so the backoff soon starts anew
 
 
+class _Threads:
+    """Unlike an executor, it makes no function wait for a thread, and an abandoned one does not delay the exit."""
+
+    def __init__(self) -> None:
+        self._jobs = queue.SimpleQueue[Callable[[], None] | None]()
+        self._idle = 0
+
+    async def run(self, function: Callable[[], object]) -> Future[Any]:
+        loop, context, ended, outcome = asyncio.get_running_loop(), contextvars.copy_context(), Flag(), Future[Any]()
+
+        def job() -> None:
+            try:
+                outcome.set_result(context.run(function))
+            except BaseException as error:
+                outcome.set_exception(error)
+            with contextlib.suppress(RuntimeError):  # the loop has ended
+                loop.call_soon_threadsafe(ended.set)
+
+        if self._idle:
+            self._idle -= 1
+        else:
+            threading.Thread(target=self._work, name="murmur-call", daemon=True).start()
+        self._jobs.put(job)
+        await ended.wait()
+        self._idle += 1
+        return outcome
+
+    def close(self) -> None:
+        self._jobs.put(None)
+
+    def _work(self) -> None:
+        while job := self._jobs.get():
+            job()
+            del job  # an idle thread keeps no body
+        self.close()  # for the next thread
+
+
 class _Run:
     """Runs the function for one call, and sends the parts that it yields."""
 
     def __init__(self, channel: Channel, function: Function, id: int, call: Call) -> None:
         self._channel, self._function, self.id, self.call = channel, function, id, call
         self.task: asyncio.Task[None]
-        self.interruptible = False  # not before its task has started, which would then not respond, nor on a thread
+        self.interruptible = False  # a task that is cancelled before it starts would not respond
         self.streams = False
         self._uncredited = 0
         self._credited: asyncio.Event | None = None
 
-    async def response(self, on_loop: bool) -> bytes:
+    async def response(self, threads: _Threads | None) -> bytes:
         self._loop = asyncio.get_running_loop()
-        result = self._start() if on_loop else await self._start_on_thread()
+        result = await self._start_on_thread(threads) if threads else self._start()
         if not isinstance(result, AsyncIterator):
             return to_body(await result if inspect.isawaitable(result) else result, "response")
         async with contextlib.aclosing(result) if isinstance(result, AsyncGenerator) else contextlib.nullcontext():
@@ -51,21 +89,9 @@ class _Run:
                 await self._send(part)
         return b""
 
-    async def _start_on_thread(self) -> Any:
-        """Unlike `asyncio.to_thread`, it has no pool to queue in, and a cancellation waits for the function's end."""
-        ended, outcome = asyncio.Event(), Future[Any]()
-
-        def run() -> None:
-            try:
-                outcome.set_result(self._start())
-            except BaseException as error:
-                outcome.set_exception(error)
-            with contextlib.suppress(RuntimeError):  # the loop has ended
-                self._loop.call_soon_threadsafe(ended.set)
-
-        self.interruptible = False
-        threading.Thread(target=contextvars.copy_context().run, args=(run,), name="murmur-call", daemon=True).start()
-        await ended.wait()
+    async def _start_on_thread(self, threads: _Threads) -> Any:
+        self.interruptible = False  # the function keeps its place until it ends
+        outcome = await threads.run(self._start)
         self.interruptible = True
         if self.call.cancelled:
             raise asyncio.CancelledError
@@ -162,7 +188,7 @@ class _Attachment:
                 run.interruptible = True
                 async with serving.places:
                     with call.trace() if call.traceparent or call.baggage else contextlib.nullcontext():
-                        response = await run.response(serving.on_loop)
+                        response = await run.response(serving.threads)
                 posted = len(response) >= _LONG_BYTES and not self.left.done() and await self._post(run.id, response)
                 kind, body = RESPONSE, response
         except DeclineCall as error:
@@ -213,7 +239,8 @@ class Serving:
 
     def __init__(self, connection: AsyncConnection, service: str, offer: str, places: int, function: Function) -> None:
         self.connection, self.service, self._offer, self.function = connection, service, offer, function
-        self.on_loop = inspect.iscoroutinefunction(function) or inspect.isasyncgenfunction(function)
+        on_loop = inspect.iscoroutinefunction(function) or inspect.isasyncgenfunction(function)
+        self.threads = None if on_loop else _Threads()
         # A function can outlast the channel that delivered its call, and the agent then no longer counts it.
         self.places = asyncio.Semaphore(max(places, 1))
         self.stopping = Flag()
@@ -228,6 +255,8 @@ class Serving:
         finally:
             for task in self._attachments:
                 task.cancel()
+            if self.threads:
+                self.threads.close()
 
     def started(self) -> None:
         if on_started := self._on_started:
