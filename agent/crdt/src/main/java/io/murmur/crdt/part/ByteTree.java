@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A persistent AVL tree with byte strings as keys, in unsigned order. An update copies the path to the change. Null is
  * the empty tree, which keeps the many trees with one key small.
  */
-final class ByteTree<V> {
+public final class ByteTree<V> {
     private final byte[] key;
     private final V value;
     private final @Nullable ByteTree<V> left;
@@ -56,8 +56,19 @@ final class ByteTree<V> {
         return null;
     }
 
+    /** Returns the value with the highest key that is not above a key, or null. */
+    public static <V> @Nullable V floor(@Nullable ByteTree<V> tree, byte[] key) {
+        V found = null;
+        for (ByteTree<V> at = tree; at != null; ) {
+            boolean above = Arrays.compareUnsigned(at.key, key) > 0;
+            found = above ? found : at.value;
+            at = above ? at.left : at.right;
+        }
+        return found;
+    }
+
     /** Returns the tree with a key set to a value, or removed if the value is null. */
-    static <V> @Nullable ByteTree<V> with(@Nullable ByteTree<V> tree, byte[] key, @Nullable V value) {
+    public static <V> @Nullable ByteTree<V> with(@Nullable ByteTree<V> tree, byte[] key, @Nullable V value) {
         if (tree == null) {
             return value == null ? null : new ByteTree<>(key, value, null, null);
         }
@@ -108,7 +119,7 @@ final class ByteTree<V> {
     }
 
     /** Returns up to {@code max} values in key order, starting after a key, or with the first if that is null. */
-    static <V> List<V> values(@Nullable ByteTree<V> tree, byte @Nullable [] after, int max) {
+    public static <V> List<V> values(@Nullable ByteTree<V> tree, byte @Nullable [] after, int max) {
         List<V> found = new ArrayList<>();
         collect(tree, after, max, found);
         return found;

@@ -3,12 +3,12 @@ package io.murmur.sidecar.api.http;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.sidecar.host.node.IncompleteTrouble;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.os.health.Trouble;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.StreamSupport;
 
 /** Keeps an agent that lacks entries from answering {@linkplain Route#readsState from its state}. Thread-safe. */
 public final class StateGuard {
@@ -52,8 +52,7 @@ public final class StateGuard {
     /** An agent without seeds takes itself for a new swarm, also after it has lost its store, and with it its passport. */
     private static boolean isShutOut(Node node) {
         return !node.troubles().reason(Trouble.ADMISSION).isEmpty()
-                && StreamSupport.stream(node.view().state().trie().spliterator(), false)
-                        .allMatch(OwnedName::isInternal);
+                && Scan.of(node.view().state().trie()).allMatch(OwnedName::isInternal);
     }
 
     /** Returns the route with a handler that rejects the requests that read the state. */

@@ -10,6 +10,7 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.feature.voting.VotingPreconditions;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.ProofCheck;
@@ -18,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Applies and lists the tombstones with which the authority deletes owned keys, each encoded in hexadecimal. */
@@ -80,10 +80,10 @@ public record AuthorityDeletions(Node node, Authorities authorities) {
         }
     }
 
-    /** Returns some that the current authority has not sealed. Scans the whole state. */
+    /** Returns some that the current authority has not sealed. */
     List<String> former() {
         long current = OwnerKey.idOf(authorities.current());
-        return StreamSupport.stream(node.view().state().trie().spliterator(), false)
+        return Scan.of(node.view().state().marked())
                 .filter(entry -> entry.isForeignDeletion() && entry.owner() != current)
                 .limit(32 * BATCH_MAX)
                 .map(entry -> HexFormat.of().formatHex(entry.encode()))

@@ -8,6 +8,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.admission.PassportAdmission;
 import io.murmur.sidecar.feature.voting.Voting;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.host.publish.PublishedIndex;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
@@ -59,13 +60,14 @@ record FormerSignatures(Voting voting, PassportAdmission admission) {
                 .toList();
     }
 
-    /** Returns the published passports that are neither revoked nor past their grace period. Scans the whole state. */
+    /** Returns the published passports that are neither revoked nor past their grace period. */
     List<Passport> passports() {
         List<Passport> found = new ArrayList<>();
         Hasher hasher = new Hasher();
         long sinceMillis = System.currentTimeMillis() - OwnPassport.GRACE.toMillis();
-        voting.node().view().state().forEach(Scope.SWARM, entry -> {
-            Passport passport = entry.isOwned()
+        Scan.of(voting.node().view().state().marked()).forEach(entry -> {
+            Passport passport = entry.scope() == Scope.SWARM
+                            && entry.isOwned()
                             && entry.kind() == Kind.INLINE
                             && PublishedIndex.name(entry.keyBytes()).equals(DecisionNames.PASSPORT)
                     ? Passport.read(Bytes.of(entry.value()))

@@ -11,6 +11,7 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.host.publish.PublishedIndex;
 import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.trust.authority.Credential;
@@ -78,11 +79,12 @@ public final class IssuerDirectory {
         this.publisher = new Publisher(node);
     }
 
-    /** Returns a delegation that an agent has or had, or null. Verifies no signature, and scans the whole state. */
+    /** Returns a delegation that an agent has or had, or null. Verifies no signature. */
     public static @Nullable Delegation delegationOf(Node node, long agent) {
         List<Delegation> found = new ArrayList<>();
-        node.view().state().forEach(Scope.SWARM, entry -> {
-            if (entry.owner() == agent || entry.owner() == node.self().id()) {
+        Scan.of(node.view().state().marked()).forEach(entry -> {
+            if (entry.scope() == Scope.SWARM
+                    && (entry.owner() == agent || entry.owner() == node.self().id())) {
                 copyIn(entry).filter(each -> each.id() == agent).forEach(found::add);
             }
         });

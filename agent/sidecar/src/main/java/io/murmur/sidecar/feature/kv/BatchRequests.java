@@ -117,16 +117,13 @@ final class BatchRequests {
         if (prefixes.isUnfiltered()) {
             throw ApiException.badRequest("a non-empty prefix or writers is required");
         }
-        List<Entry> found = new ArrayList<>();
-        View view = entries.awaitView(scope);
-        view.of(scope).forEach(scope, entry -> {
-            if (found.size() <= DELETED_MAX
-                    && prefixes.matches(entry.keyBytes())
-                    && (view.isVisible(entry) || entries.isErasable(view, entry))
-                    && !Entries.isReserved(entry)) {
-                found.add(entry);
-            }
-        });
+        var _ = entries.awaitView(scope);
+        KeyIndex.Snapshot index = entries.index().current();
+        View view = index.view();
+        List<Entry> found = index.values(scope, prefixes)
+                .filter(entry -> view.isVisible(entry) || entries.isErasable(view, entry))
+                .limit(DELETED_MAX + 1)
+                .toList();
         int done = delete(found.subList(0, Math.min(found.size(), DELETED_MAX)), view);
         boolean more = done < found.size();
         if (!more && Entries.mayLack(view, scope)) {

@@ -31,13 +31,12 @@ import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.host.write.Condition;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.PriorityQueue;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -48,6 +47,7 @@ public final class Entries {
     private static final long PAGE_BYTES_MAX = 8 << 20;
 
     private final Node node;
+    private final KeyIndex index;
     private final Limits limits;
     private final long pageBytesMax;
     private final Cache<ProofKey, ProofDocument> proofs;
@@ -56,6 +56,7 @@ public final class Entries {
 
     public Entries(Node node) {
         this.node = node;
+        this.index = new KeyIndex(node::view);
         this.limits = node.config().settings().limits();
         this.pageBytesMax =
                 Math.min(PAGE_BYTES_MAX, HeapShares.of(node.config()).historyBytes() / 2);
@@ -66,6 +67,10 @@ public final class Entries {
                 .weigher((ProofKey key, ProofDocument proof) -> Math.max(weightMin, memoryBytes(proof)))
                 .executor(Runnable::run)
                 .build();
+    }
+
+    public KeyIndex index() {
+        return index;
     }
 
     public Entry get(byte[] key, Scope scope) throws ApiException {
@@ -233,25 +238,13 @@ public final class Entries {
 
     /** Lists the matching entries of a scope in key order, starting after the key {@code after}. */
     EntriesDocument list(Scope scope, KeyPrefixes prefixes, byte @Nullable [] after, int max) {
-        Comparator<Entry> byKey = Comparator.comparing(Entry::keyBytes, Arrays::compareUnsigned);
-        PriorityQueue<Entry> smallest = new PriorityQueue<>(byKey.reversed());
-        View view = node.view();
-        view.of(scope).forEach(scope, entry -> {
-            if (view.isVisible(entry)
-                    && (!prefixes.isUnfiltered() || !isReserved(entry))
-                    && matches(entry.keyBytes(), prefixes, after)) {
-                smallest.add(entry);
-                if (smallest.size() > max + 1) {
-                    smallest.remove();
-                }
-            }
-        });
-        Entry[] found = smallest.toArray(new Entry[0]);
-        Arrays.sort(found, byKey);
+        List<Entry> found = index.current().list(scope, prefixes, after, max + 1);
         int length = pageLength(found, max);
-        String next = found.length > length ? HexFormat.of().formatHex(found[length - 1].keyBytes()) : null;
+        String next = found.size() > length
+                ? HexFormat.of().formatHex(found.get(length - 1).keyBytes())
+                : null;
         return new EntriesDocument(
-                Arrays.stream(found).limit(length).map(this::document).toList(), next);
+                Scan.of(found).limit(length).map(this::document).toList(), next);
     }
 
     /** Returns the document of an entry, including its expiry. */
@@ -260,15 +253,15 @@ public final class Entries {
     }
 
     /** Returns the number of entries in the page. Large entries shorten it, because the response is built in memory. */
-    private int pageLength(Entry[] found, int max) {
+    private int pageLength(List<Entry> found, int max) {
         long bytes = 0;
-        for (int i = 0; i < Math.min(found.length, max); i++) {
-            bytes += found[i].accountedLength();
+        for (int i = 0; i < Math.min(found.size(), max); i++) {
+            bytes += found.get(i).accountedLength();
             if (i > 0 && bytes > pageBytesMax) {
                 return i;
             }
         }
-        return Math.min(found.length, max);
+        return Math.min(found.size(), max);
     }
 
     /** Returns true if agents fetch an entry's value only to read it, or else null, which a document omits. */
@@ -291,10 +284,6 @@ public final class Entries {
     /** Returns whether a key belongs to a value that merges or to an aggregate. */
     static boolean hasOwnRoutes(byte[] key) {
         return key.length > 0 && key[0] == 0 && (PartKey.isPart(key) || AggregateKey.matches(key));
-    }
-
-    private static boolean matches(byte[] key, KeyPrefixes prefixes, byte @Nullable [] after) {
-        return prefixes.matches(key) && (after == null || Arrays.compareUnsigned(key, after) > 0);
     }
 
     /**

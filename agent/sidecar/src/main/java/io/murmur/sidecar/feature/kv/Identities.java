@@ -8,7 +8,9 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -47,13 +49,12 @@ final class Identities {
 
     private @Nullable Writer search(long id) {
         Hasher hasher = new Hasher();
-        for (Entry entry : node.view().state().trie()) {
-            Writer writer = entry.owner() == id ? writer(entry, hasher) : null;
-            if (writer != null) {
-                return writer;
-            }
-        }
-        return null;
+        return Scan.of(node.view().state().trie())
+                .filter(entry -> entry.owner() == id)
+                .map(entry -> writer(entry, hasher))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private @Nullable Writer request(long id) {

@@ -16,6 +16,7 @@ import io.murmur.sidecar.feature.enrol.TeamTokens;
 import io.murmur.sidecar.feature.gateway.GatewayDirectory;
 import io.murmur.sidecar.feature.ledger.LedgerPrefixes;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.Team;
 import java.util.Comparator;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the join tokens of teams, within what the swarm can hold. */
@@ -128,7 +128,7 @@ record Invitations(
 
     private void requireUnused(String team) throws ApiException {
         String services = FactNames.SERVICE + Team.servicePrefix(team);
-        boolean used = StreamSupport.stream(node.view().state().trie().spliterator(), false)
+        boolean used = Scan.of(node.view().state().trie())
                 .filter(entry -> !entry.isTombstone())
                 .anyMatch(entry -> Team.of(entry).equals(team)
                         || Objects.requireNonNullElse(FactNames.of(entry), "").startsWith(services));

@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.feature.kv.KeyIndex;
 import io.murmur.sidecar.feature.ledger.LedgerPrefixes;
 import io.murmur.sidecar.feature.team.JobDocuments.StoppedDocument;
 import io.murmur.sidecar.host.node.Node;
@@ -20,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes what a team has in this agent's state and in the ledger. Blocks. */
-record Purge(Node node, @Nullable LedgerPrefixes ledger, Quotas quotas) {
+record Purge(Node node, KeyIndex index, @Nullable LedgerPrefixes ledger, Quotas quotas) {
     /** One round, well within the timeout of the call that asks for it. */
     private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -31,7 +32,7 @@ record Purge(Node node, @Nullable LedgerPrefixes ledger, Quotas quotas) {
         long endNanos = System.nanoTime() + ROUND_NANOS;
         boolean writing = quotas.isTaking(team); // first, so that the view has whatever has ended
         List<GuardedDraft> deletions = new ArrayList<>();
-        node.view().state().forEach(Scope.SWARM, entry -> {
+        TeamEntries.candidates(index.current(), team).forEach(entry -> {
             if (!entry.isTombstone() && Team.of(entry).equals(team)) {
                 deletions.add(new GuardedDraft(
                         new EntryDraft(Bytes.of(entry.keyBytes()), new EntryDraft.Deletion(), Scope.SWARM),

@@ -9,6 +9,7 @@ import io.murmur.sidecar.feature.enrol.TeamTokens;
 import io.murmur.sidecar.feature.gateway.Gateway;
 import io.murmur.sidecar.feature.gateway.GatewayDirectory;
 import io.murmur.sidecar.feature.gateway.LedgerRelay;
+import io.murmur.sidecar.feature.kv.KeyIndex;
 import io.murmur.sidecar.feature.ledger.LedgerPrefixes;
 import io.murmur.sidecar.host.node.Node;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class Teams implements Feature {
 
     /** What teams need of the other features. {@code ledger} is null if this agent has none. */
     public record Needs(
+            KeyIndex index,
             TeamTokens tokens,
             GatewayDirectory directory,
             Gateway gateway,
@@ -35,12 +37,17 @@ public final class Teams implements Feature {
     /** @param copies must have observed the agent since it started */
     public Teams(Node node, Needs needs, Copies copies) {
         SessionOwners sessions = new SessionOwners(needs.ledger);
-        Usage usage = new Usage(node, needs.ledger, sessions);
+        Usage usage = new Usage(node, needs.index, needs.ledger, sessions);
         Quotas quotas = new Quotas(needs.tokens, needs.directory, usage, needs.paces);
         copies.start(node, needs.calls, needs.workers, needs.directory, needs.gateway);
         gate = new Gate(node, usage, quotas, sessions, copies, needs.paces);
         service = new JobService(
-                node, needs.gateway, needs.tokens, quotas, needs.paces, new Purge(node, needs.ledger, quotas));
+                node,
+                needs.gateway,
+                needs.tokens,
+                quotas,
+                needs.paces,
+                new Purge(node, needs.index, needs.ledger, quotas));
         needs.workers.serve(JobService.NAME, service);
         invitations = new Invitations(node, needs.tokens, needs.directory, needs.ledger);
         jobs = new JobRoutes(node, needs.directory, needs.tokens, needs.calls);

@@ -21,7 +21,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +135,7 @@ final class LargeValues {
     private Stream<Entry> references() {
         View now = node.view();
         return Stream.of(now.state(), now.home())
-                .flatMap(state -> StreamSupport.stream(state.trie().spliterator(), false))
+                .flatMap(state -> Scan.of(state.trie()))
                 .filter(entry -> entry.kind() == Kind.REFERENCE && now.isVisible(entry));
     }
 }
