@@ -23,6 +23,7 @@ import io.murmur.sidecar.feature.service.TagMatcher;
 import io.murmur.sidecar.feature.service.TagRoutes;
 import io.murmur.sidecar.feature.swarm.Counts;
 import io.murmur.sidecar.feature.watch.Feed;
+import io.murmur.sidecar.feature.watch.Interest;
 import io.murmur.sidecar.feature.watch.WatchDocuments.ResetDocument;
 import io.murmur.sidecar.feature.watch.Watches;
 import io.murmur.sidecar.host.node.Node;
@@ -82,7 +83,7 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
 
     private ApiResponse watch(ApiRequest request) {
         String name = request.text(NAME);
-        return watches.stream(request, "event", change -> document(change, name));
+        return watches.stream(request, "event", Interest.EVENTS, change -> document(change, name));
     }
 
     private @Nullable EventDocument document(Feed.Change change, @Nullable String name) {

@@ -156,7 +156,7 @@ public final class CounterRoutes implements Feature {
     private ApiResponse watch(ApiRequest request) throws ApiException {
         String name = MergingRequests.name(request);
         currentView(name);
-        return watches.latest("value", () -> {
+        return watches.latest("value", MergingRequests.interest(ValueKind.COUNTER, name), () -> {
             Counter counter = Counter.read(node.view().parts(), name);
             return new LatestValueStream.Snapshot(CounterDocument.of(name, counter, null), counter.total());
         });

@@ -16,6 +16,7 @@ import io.murmur.sidecar.feature.merging.MergingDocuments.FieldDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.MapDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.SetDocument;
 import io.murmur.sidecar.feature.watch.Watches;
+import io.murmur.sidecar.host.node.Scan;
 import io.murmur.sidecar.host.node.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,8 @@ record ElementRequests(MergingRequests requests, Watches watches, ValueKind kind
         Bytes from = after == null ? null : Bytes.utf8(after);
         List<List<Part>> found = view.parts().page(kind, name, from, max + 1);
         List<List<Part>> page = new ArrayList<>();
-        for (long bytes = 0; page.size() < Math.min(found.size(), max) && bytes < PAGE_BYTES_MAX; ) {
+        Scan scan = new Scan();
+        for (long bytes = 0; page.size() < Math.min(found.size(), max) && bytes < PAGE_BYTES_MAX; scan.step()) {
             page.add(shown(kind, Siblings.of(found.get(page.size()))));
             bytes += page.getLast().stream()
                     .mapToInt(part -> responseBytes(part, proof))
@@ -55,14 +57,14 @@ record ElementRequests(MergingRequests requests, Watches watches, ValueKind kind
                         ? new SetDocument(
                                 name,
                                 size,
-                                page.stream()
+                                Scan.of(page)
                                         .map(parts -> element(view, parts, proof))
                                         .toList(),
                                 next)
                         : new MapDocument(
                                 name,
                                 size,
-                                page.stream()
+                                Scan.of(page)
                                         .map(parts -> field(view, parts, proof))
                                         .toList(),
                                 next));
@@ -105,7 +107,11 @@ record ElementRequests(MergingRequests requests, Watches watches, ValueKind kind
     ApiResponse watch(ApiRequest request) throws ApiException {
         String name = MergingRequests.name(request);
         requests.view(kind, name);
-        return watches.stream(request, "change", new ElementChanges(requests.node(), kind, name));
+        return watches.stream(
+                request,
+                "change",
+                MergingRequests.interest(kind, name),
+                new ElementChanges(requests.node(), kind, name));
     }
 
     /** Returns the parts that a response shows, the winner first. */

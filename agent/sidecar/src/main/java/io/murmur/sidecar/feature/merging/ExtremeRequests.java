@@ -53,7 +53,7 @@ record ExtremeRequests(MergingRequests requests, Watches watches, ValueKind kind
     ApiResponse watch(ApiRequest request) throws ApiException {
         String name = MergingRequests.name(request);
         requests.view(kind, name);
-        return watches.latest("value", () -> {
+        return watches.latest("value", MergingRequests.interest(kind, name), () -> {
             Part part = requests.node().view().parts().extreme(kind, name);
             return part == null ? null : new LatestValueStream.Snapshot(ExtremeDocument.of(part, null), part.number());
         });

@@ -24,6 +24,7 @@ import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ValueNamesDocument;
+import io.murmur.sidecar.feature.watch.Interest;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.telemetry.FeatureSignals;
@@ -88,6 +89,11 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
                 names.size() > max
                         ? new ValueNamesDocument(names.subList(0, max), names.get(max - 1))
                         : new ValueNamesDocument(names, null));
+    }
+
+    /** Returns the changes that concern a watch of a value. */
+    static Interest interest(ValueKind kind, String name) {
+        return Interest.inKeys(Scope.SWARM, List.of(PartKey.of(kind, name, new byte[0])));
     }
 
     public static boolean wantsProof(ApiRequest request) throws ApiException {

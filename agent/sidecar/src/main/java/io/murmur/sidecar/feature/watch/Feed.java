@@ -10,25 +10,28 @@ import io.murmur.protocol.state.Origin;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.telemetry.FeatureSignals;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded, ordered history of changes to entries and members. Each watch reads at its own pace, so a slow one delays
+ * A bounded, ordered history of changes to entries and members. A change wakes only the watches that it concerns. Each reads at its own pace, so a slow one delays
  * no other, and one that falls too far behind is notified. A change is published only once reads reflect it, so a
  * client never reads a value older than an event it has received.
  */
 public final class Feed implements Observer {
+    final EncodedEvents events = new EncodedEvents();
+
     private final long epoch;
     private final @Nullable Change[] ring;
     /** The key hashes of expired entries. Their tombstones arrive later and are not reported again. */
     private final Set<Hash> expiredKeys = new LinkedHashSet<>();
 
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final PrefixMap<Cursor> cursors = new PrefixMap<>();
+    /** The cursors that an unpublished change concerns. */
+    private final Set<Cursor> due = new LinkedHashSet<>();
+
     private final long bytesMax;
     private long bytes;
     private long oldest;
@@ -61,10 +64,30 @@ public final class Feed implements Observer {
             @Nullable Member member,
             long delayNanos,
             boolean expired,
-            FeatureSignals signals) {}
+            FeatureSignals signals) {
+        /** Returns whether this stands for evicted changes. */
+        boolean isGap() {
+            return entry == null && member == null;
+        }
+    }
 
-    /** @param lost whether changes between the requested position and these were evicted */
-    record Slice(List<Change> changes, boolean lost) {}
+    /** A reader's position. It passes over the changes that do not concern it, so their eviction is no loss. */
+    static final class Cursor {
+        private final Interest interest;
+        private Runnable listener = () -> {};
+        private long position;
+        /** The position after the last change that may concern it. */
+        private long end;
+
+        Cursor(Interest interest) {
+            this.interest = interest;
+        }
+
+        private void concern(long change) {
+            position = position >= end ? change : position;
+            end = change + 1;
+        }
+    }
 
     /** Starts tracing the deliveries of later changes. */
     public synchronized Feed tracedBy(FeatureSignals recorder) {
@@ -125,6 +148,12 @@ public final class Feed implements Observer {
         FeatureSignals caused = entry == null || expired ? FeatureSignals.NONE : signals.causedBy(entry);
         ring[(int) (next % ring.length)] = new Change(next, entry, member, delayNanos, expired, caused);
         bytes += entry == null ? 0 : entry.accountedLength();
+        for (byte[] subject : Interest.subjectsOf(entry)) {
+            cursors.forEachMatch(subject, cursor -> {
+                cursor.concern(next);
+                due.add(cursor);
+            });
+        }
         next++;
     }
 
@@ -137,15 +166,16 @@ public final class Feed implements Observer {
 
     @Override
     public void viewPublished() {
+        List<Cursor> woken;
         synchronized (this) {
-            if (published == next) {
+            published = next;
+            if (due.isEmpty()) {
                 return;
             }
-            published = next;
+            woken = List.copyOf(due);
+            due.clear();
         }
-        for (Runnable listener : listeners) {
-            listener.run();
-        }
+        woken.forEach(cursor -> cursor.listener.run());
     }
 
     /** Returns the position of the next change to be published. */
@@ -153,25 +183,35 @@ public final class Feed implements Observer {
         return published;
     }
 
-    /** Returns up to {@code max} changes, starting at a position. */
-    synchronized Slice from(long position, int max) {
-        List<Change> changes = new ArrayList<>();
-        for (long at = Math.max(position, oldest); at < published && changes.size() < max; at++) {
-            Change change = ring[(int) (at % ring.length)];
+    /** Returns a cursor's next change, or null. If that was evicted, returns a gap that reaches the present. */
+    synchronized @Nullable Change read(Cursor cursor) {
+        while (cursor.position < Math.min(cursor.end, published)) {
+            if (cursor.position < oldest) {
+                cursor.position = published;
+                return new Change(published - 1, null, null, 0, false, FeatureSignals.NONE);
+            }
+            Change change = ring[(int) (cursor.position++ % ring.length)];
             if (change != null) {
-                changes.add(change);
+                return change;
             }
         }
-        return new Slice(changes, position < Math.min(oldest, published));
+        return null;
     }
 
-    /** Adds a listener that runs after changes, on any thread. */
-    void addListener(Runnable listener) {
-        listeners.add(listener);
+    /** Starts a cursor at a position. The listener runs on any thread, when changes of interest have been published. */
+    synchronized void open(Cursor cursor, long position, Runnable listener) {
+        cursor.listener = listener;
+        cursor.position = position;
+        cursor.end = next;
+        cursor.interest.prefixes().forEach(prefix -> cursors.add(prefix, cursor));
+        if (published < next) {
+            due.add(cursor);
+        }
     }
 
-    void removeListener(Runnable listener) {
-        listeners.remove(listener);
+    synchronized void close(Cursor cursor) {
+        cursor.interest.prefixes().forEach(prefix -> cursors.remove(prefix, cursor));
+        due.remove(cursor);
     }
 
     /** Returns the event id of a position. */

@@ -47,7 +47,7 @@ public final class Watches implements Feature {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.get("/v1/watch", request -> stream(request, "change", filter(request)))
+        return List.of(Route.get("/v1/watch", this::watch)
                 .readsStateIf(request -> !"members".equals(request.sent(OF)))
                 .summary("Watches changes to entries and members, as server-sent events.")
                 .parameters(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
@@ -58,12 +58,17 @@ public final class Watches implements Feature {
                 .problems(WATCHERS, NOT_FOUND));
     }
 
+    private ApiResponse watch(ApiRequest request) throws ApiException {
+        Filter filter = filter(request);
+        return stream(request, "change", filter.interest(), filter);
+    }
+
     /** Returns a response that streams the selected changes as events called {@code name}. */
-    public ApiResponse stream(ApiRequest request, String name, Watch.Selection selection) {
+    public ApiResponse stream(ApiRequest request, String name, Interest interest, Watch.Selection selection) {
         String last = request.header(Parameter.LAST_EVENT_ID.name());
         String since = last == null ? request.text(Parameter.SINCE) : last;
         return ApiResponse.stream(channel -> {
-            Watch watch = new Watch(new EventStream(channel), feed, name, selection);
+            Watch watch = new Watch(new EventStream(channel), feed, name, interest, selection);
             watch.start(since, heartbeatNanos);
             return watch;
         });
@@ -72,10 +77,16 @@ public final class Watches implements Feature {
     /**
      * Returns a response that streams a value derived from the node's view: first its current state, then every change.
      *
-     * @param source is called on the event loop after each change of an entry or a member, so it must be quick
+     * @param source is called on the event loop after each change of interest, so it must be quick
      */
-    public ApiResponse latest(String name, Supplier<LatestValueStream.@Nullable Snapshot> source) {
-        return LatestValueStream.response(name, heartbeatNanos, feed::addListener, feed::removeListener, source);
+    public ApiResponse latest(String name, Interest interest, Supplier<LatestValueStream.@Nullable Snapshot> source) {
+        Feed.Cursor cursor = new Feed.Cursor(interest);
+        return LatestValueStream.response(
+                name,
+                heartbeatNanos,
+                wake -> feed.open(cursor, feed.position(), wake),
+                _ -> feed.close(cursor),
+                source);
     }
 
     private Filter filter(ApiRequest request) throws ApiException {

@@ -141,7 +141,8 @@ final class SyntheticSwarm implements AutoCloseable {
                                             true,
                                             self(),
                                             () -> ExpiryIndex.NONE);
-                                    Watch watch = new Watch(new EventStream(channel), feed, "change", wanted);
+                                    Watch watch = new Watch(
+                                            new EventStream(channel), feed, "change", wanted.interest(), wanted);
                                     watch.start(null, TimeUnit.SECONDS.toNanos(10));
                                     return watch;
                                 }))
