@@ -2,6 +2,7 @@ package io.murmur.sim.engine;
 
 import io.murmur.sim.network.NetworkConditions;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,12 +67,19 @@ final class Continuous implements Timing {
     public void advance() {
         long until = startNanos + (rounds() + 1) * intervalNanos;
         WorkerPool pool = Objects.requireNonNull(workers);
+        Predicate<Shard> isBusy = this::isBusy;
         for (int slot = (int) (step % slots); nowNanos() < until; slot = slot + 1 < slots ? slot + 1 : 0) {
-            if (pool.hasDatagrams(slot) || pool.hasWork(step)) { // in a small swarm, most steps are empty
-                pool.deliver(slot, this::work);
+            if (pool.hasDatagrams(slot) || pool.any(isBusy)) { // in a small swarm, most steps are empty
+                pool.deliver(slot, isBusy, this::work);
             }
             step++;
         }
+    }
+
+    /** Returns whether a shard has timers in this step, or a machine with work. */
+    private boolean isBusy(Shard shard) {
+        Machines machines = shard.machines();
+        return shard.timers().isDue(step) || (machines != null && !machines.isIdle());
     }
 
     /** Runs a shard's inputs of this step. A step is short, so its cost must not depend on the number of agents. */

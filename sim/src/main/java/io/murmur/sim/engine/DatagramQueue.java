@@ -31,6 +31,10 @@ final class DatagramQueue {
         return position - size;
     }
 
+    boolean isEmpty() {
+        return count == 0;
+    }
+
     byte[] slab() {
         return slab;
     }

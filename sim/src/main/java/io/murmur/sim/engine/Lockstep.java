@@ -106,7 +106,7 @@ final class Lockstep implements Timing {
         int due = CONTROL_SLOTS + updateSlot;
         updateSlot = (updateSlot + 1) % UPDATE_SLOTS;
         phase++;
-        workers().deliver(due, this::deliver);
+        workers().deliver(due, _ -> false, this::deliver);
         waves();
         round++;
         betweenRounds = true;
@@ -120,7 +120,7 @@ final class Lockstep implements Timing {
             int due = wave;
             wave ^= 1;
             phase++;
-            workers().deliver(due, this::deliver);
+            workers().deliver(due, _ -> false, this::deliver);
         }
     }
 

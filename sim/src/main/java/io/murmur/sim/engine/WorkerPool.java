@@ -2,32 +2,55 @@ package io.murmur.sim.engine;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed pool of platform threads, including the caller's, that process the shards in parallel. Each step ends at a
- * barrier. Threads spin there briefly, since the next step often starts within microseconds, and then park to free
- * their cores for the JIT and other processes.
+ * A fixed pool of platform threads, including the caller's, that process the shards in parallel. A step ends when its
+ * shards are done, so it never waits for a thread that a busy machine has not run yet. Threads spin briefly, since the
+ * next step often starts within microseconds, and then park to free their cores for the JIT and other processes.
  */
 final class WorkerPool implements AutoCloseable {
-    private static final int SPINS = 2_000;
+    private static final int SPINS = 500;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Shard[] shards;
     private final ChunkPool chunks = new ChunkPool();
     private final Worker[] workers;
     private final Thread[] threads;
-    private final AtomicInteger next = new AtomicInteger();
-    private final AtomicInteger busy = new AtomicInteger();
-    private volatile int step;
-    private volatile Thread caller = Thread.currentThread();
+    private volatile @Nullable Step step;
     private volatile boolean closed;
     private volatile @Nullable Throwable failure;
-    private Consumer<Shard> task = shard -> {};
+
+    /** A task for some shards. A thread that comes late finds them all taken. */
+    private final class Step {
+        private final List<Shard> due;
+        private final Consumer<Shard> task;
+        private final Thread caller = Thread.currentThread();
+        private final AtomicInteger taken = new AtomicInteger();
+        private final AtomicInteger done = new AtomicInteger();
+
+        Step(List<Shard> due, Consumer<Shard> task) {
+            this.due = due;
+            this.task = task;
+        }
+
+        /** Processes shards until all are taken. Returns whether this thread has ended the step. */
+        boolean join(Worker worker) {
+            boolean ended = false;
+            for (int i = taken.getAndIncrement(); i < due.size(); i = taken.getAndIncrement()) {
+                process(due.get(i), worker, task);
+                ended = done.incrementAndGet() == due.size();
+            }
+            return ended;
+        }
+    }
 
     WorkerPool(int size, Shard[] shards, Plan.Layout layout, int slots) {
         this.shards = shards;
@@ -49,21 +72,21 @@ final class WorkerPool implements AutoCloseable {
     }
 
     /** Runs a task on every shard and waits for all to finish. */
-    @SuppressWarnings("NonAtomicVolatileUpdate") // only the caller's thread writes it
-    void each(Consumer<Shard> work) {
-        if (shards.length == 1) {
-            runAlone(work);
-            return;
-        }
-        task = work;
-        next.set(0);
-        busy.set(threads.length);
-        caller = Thread.currentThread();
-        step++;
-        wake();
-        processShards(workers[0]);
-        for (int spins = 0; busy.get() > 0; spins++) {
-            pause(spins);
+    void each(Consumer<Shard> task) {
+        run(Arrays.asList(shards), task);
+    }
+
+    private void run(List<Shard> due, Consumer<Shard> task) {
+        if (due.size() == 1) { // the barrier would take a tenth of a small swarm's time
+            process(due.getFirst(), workers[0], task);
+        } else if (!due.isEmpty()) {
+            Step next = new Step(due, task);
+            step = next;
+            wake();
+            var _ = next.join(workers[0]);
+            for (int spins = 0; next.done.get() < due.size(); spins++) {
+                pause(spins);
+            }
         }
         Throwable thrown = failure;
         if (thrown != null) {
@@ -71,22 +94,30 @@ final class WorkerPool implements AutoCloseable {
         }
     }
 
-    /** The barrier would take a tenth of a small swarm's time. */
-    private void runAlone(Consumer<Shard> work) {
+    private void process(Shard shard, Worker worker, Consumer<Shard> task) {
         try {
-            shards[0].assign(workers[0]);
-            work.accept(shards[0]);
+            shard.assign(worker);
+            task.accept(shard);
         } catch (RuntimeException | Error thrown) {
-            throw new IllegalStateException("a shard failed", thrown);
+            failure = thrown;
         }
     }
 
-    /** Runs a task on every shard, with the shard's datagrams of a slot in its worker's inbox. Then empties the slot. */
-    void deliver(int slot, Consumer<Shard> work) {
-        each(shard -> {
+    /**
+     * Runs a task on the shards that have datagrams in a slot or other work, with those datagrams in the worker's inbox.
+     * Then empties the slot.
+     */
+    void deliver(int slot, Predicate<Shard> hasOtherWork, Consumer<Shard> task) {
+        List<Shard> due = new ArrayList<>();
+        for (Shard shard : shards) {
+            if (hasOtherWork.test(shard) || hasDatagrams(slot, shard)) {
+                due.add(shard);
+            }
+        }
+        run(due, shard -> {
             Worker worker = shard.worker();
             worker.inbox.gather(workers, slot, shard.index(), shard.count());
-            work.accept(shard);
+            task.accept(shard);
             for (Worker sender : workers) {
                 DatagramQueue queue = sender.outbox.queue(slot, shard.index());
                 if (queue != null) {
@@ -99,6 +130,16 @@ final class WorkerPool implements AutoCloseable {
         }
     }
 
+    private boolean hasDatagrams(int slot, Shard shard) {
+        for (Worker worker : workers) {
+            DatagramQueue queue = worker.outbox.queue(slot, shard.index());
+            if (queue != null && !queue.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean hasDatagrams(int slot) {
         for (Worker worker : workers) {
             if (worker.outbox.queue(slot, 0) != null) {
@@ -108,11 +149,9 @@ final class WorkerPool implements AutoCloseable {
         return false;
     }
 
-    /** Returns whether any shard has timers in a step, or a busy machine. */
-    boolean hasWork(long step) {
+    boolean any(Predicate<Shard> test) {
         for (Shard shard : shards) {
-            Machines machines = shard.machines();
-            if (shard.timers().isDue(step) || (machines != null && !machines.isIdle())) {
+            if (test.test(shard)) {
                 return true;
             }
         }
@@ -136,31 +175,20 @@ final class WorkerPool implements AutoCloseable {
         return workers[0];
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void serve(Worker worker) {
-        int done = 0;
-        while (!closed) {
-            for (int spins = 0; step == done && !closed; spins++) {
+        Step last = null;
+        for (int spins = 0; !closed; spins++) {
+            Step current = step;
+            if (current == null || current == last) {
                 pause(spins);
-            }
-            if (!closed) {
-                done = step;
-                processShards(worker);
-                if (busy.decrementAndGet() == 0) {
-                    LockSupport.unpark(caller);
+            } else {
+                if (current.join(worker)) {
+                    LockSupport.unpark(current.caller);
                 }
+                last = current;
+                spins = 0;
             }
-        }
-    }
-
-    private void processShards(Worker worker) {
-        Consumer<Shard> work = task;
-        try {
-            for (int i = next.getAndIncrement(); i < shards.length; i = next.getAndIncrement()) {
-                shards[i].assign(worker);
-                work.accept(shards[i]);
-            }
-        } catch (RuntimeException | Error thrown) {
-            failure = thrown;
         }
     }
 
