@@ -107,7 +107,7 @@ def test_proxy_variables_are_ignored(swarm: Swarm, monkeypatch: pytest.MonkeyPat
 
 
 def test_bad_settings_are_rejected_before_any_request(tmp_path: Path) -> None:
-    for api in ("ftp://127.0.0.1", "127.0.0.1:port", "127.0.0.1:99999", "http://", "http://ada:secret@127.0.0.1"):
+    for api in ("", "ftp://127.0.0.1", "127.0.0.1:port", "127.0.0.1:99999", "http://", "http://ada:secret@127.0.0.1"):
         with pytest.raises(ValueError, match="HOST:PORT"):
             Client(api)
     with pytest.raises(ValueError, match="one line"):

@@ -128,8 +128,11 @@ async def test_an_api_without_tokens_is_only_read_by_default(swarm: Swarm) -> No
 def test_a_server_that_cannot_start_says_why_in_one_line(guarded: tuple[str, dict[str, str]], tmp_path: Path) -> None:
     api, tokens = guarded
     (tmp_path / "read").write_text(tokens["read"] + "\n")
+    (tmp_path / "empty").write_text("\n")
     for options, words in [
         ([], "MURMUR_TOKEN"),
+        (["--token-file", "empty"], "has no token"),
+        (["--api", ""], "HOST:PORT"),
         (["--token-file", "read", "--allow-writes"], "has the role read"),
         (["--token-file", "missing"], "No such file"),
     ]:

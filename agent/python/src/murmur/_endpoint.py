@@ -19,7 +19,7 @@ class Endpoint:
     """Holds the parts that all requests share, so that each is built only once."""
 
     def __init__(self, api: str | None, token: str | None, ca: str | os.PathLike[str] | None) -> None:
-        self.api = api or os.environ.get("MURMUR_API") or DEFAULT_API
+        self.api = (os.environ.get("MURMUR_API") or DEFAULT_API) if api is None else api
         self.file = self.api.removeprefix("unix:") if self.api.startswith("unix:") else None
         url = _url("localhost" if self.file else self.api)
         self.tls = _trust(ca or os.environ.get("MURMUR_CA")) if url.scheme == "https" else None

@@ -64,7 +64,9 @@ async def _serve(options: argparse.Namespace) -> None:
     from .server import SwarmServer
 
     token = _text(options.token_file.read_bytes()) if options.token_file else None
-    api = options.api or os.environ.get("MURMUR_API") or api_of_job()
+    if token is not None and not token.lstrip("\ufeff").strip():  # a request without a token may have a wider role
+        raise ValueError("--token-file has no token")
+    api = (os.environ.get("MURMUR_API") or api_of_job()) if options.api is None else options.api
     async with AsyncClient(api, token=token, ca=options.ca) as client:
         access = await client.access()
         server = SwarmServer(client, _why_read_only(access, options), options.claim_ttl, access)
