@@ -11,6 +11,7 @@ import io.murmur.protocol.roster.Addressee;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.transfer.Windows;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayDeque;
@@ -41,6 +42,8 @@ final class CallContext {
 
     /** The transfers to this agent that lack fragments, oldest first. */
     final Set<BodyReceiver> receivers = new LinkedHashSet<>();
+
+    final Windows windows = new Windows();
 
     private final Queue<Outgoing> outbox = new ArrayDeque<>(2);
     private final long limit;
@@ -126,11 +129,11 @@ final class CallContext {
 
     /** Empties the outbox. Consecutive messages for a peer share datagrams. Those for this agent go to {@code self}. */
     void flush(BiConsumer<Peer, CallMessage> self) {
-        BodyReceiver.requestFragments(receivers);
+        windows.request(receivers, local.nowNanos());
         for (Outgoing next = outbox.peek(); next != null; next = outbox.peek()) {
             if (next.to.id == local.id()) {
                 self.accept(next.to, outbox.remove().message);
-                BodyReceiver.requestFragments(receivers);
+                windows.request(receivers, local.nowNanos());
             } else {
                 sendDatagram(next.to);
             }

@@ -1,14 +1,21 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.TreeLinks;
 import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.transfer.Reassembly;
+import io.murmur.protocol.transfer.Transfer;
+import io.murmur.protocol.transfer.Windows;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The transfer of one large value to this agent. */
-final class ContentFetch {
+final class ContentFetch extends Transfer {
     /** Why an agent fetches a value. Each purpose includes those before it. */
     enum Purpose {
         /** An agent that received the entry through this one has requested it. Only the upstream agent is asked. */
@@ -35,7 +42,6 @@ final class ContentFetch {
     final boolean routed;
 
     Purpose purpose;
-    Reassembly assembly;
     /** Null while one is being located. */
     @Nullable
     Source source;
@@ -44,8 +50,6 @@ final class ContentFetch {
     int step;
 
     int failovers;
-    /** The number of consecutive requests that the source has not responded to. */
-    int timeouts;
     /** Whether the source is the agent that passed the entry on. */
     boolean upstream;
     /** Whether the value is too large for eager fetches, so that few agents have it. */
@@ -57,10 +61,6 @@ final class ContentFetch {
     TreeLinks.@Nullable Search search;
     /** The id of the last member that was asked in order of {@link Holders#distance}, or 0. */
     long lastAsked;
-    /** Whether a request is to be sent at the end of this input. */
-    boolean due;
-    /** Whether a request is to be sent at the next tick. */
-    boolean polling;
     /** When the source was chosen, or last sent a new part. For a complete fetch, when it was last requested. */
     long activeNanos;
     /** When a new part last arrived. */
@@ -70,23 +70,37 @@ final class ContentFetch {
     @Nullable
     WorkSpan span;
 
+    private final AgentContext local;
+    private final Windows windows;
     private int furthest;
 
-    ContentFetch(Hash content, long owner, boolean routed, Purpose purpose, Reassembly assembly) {
+    ContentFetch(
+            AgentContext local, Windows windows, Hash content, int bytes, long owner, boolean routed, Purpose purpose) {
+        super(new Reassembly(bytes, Fragments.PART_BYTES), Fragments.WINDOW);
+        this.local = local;
+        this.windows = windows;
         this.content = content;
         this.owner = owner;
         this.routed = routed;
         this.purpose = purpose;
-        this.assembly = assembly;
     }
 
     void use(@Nullable Source next, long nowNanos) {
         source = next;
-        timeouts = 0;
         activeNanos = nowNanos;
-        polling = false;
-        due = next != null;
-        assembly.restartTimeout(nowNanos);
+        paused = next == null;
+        use(windows, next == null ? local.self().address() : next.address());
+    }
+
+    @Override
+    protected void send(int first, long bits) {
+        Source to = Objects.requireNonNull(source);
+        DatagramWriter datagram = local.open(to.address(), to.reach());
+        for (long left = bits; left != 0; left &= left - 1) {
+            datagram.write(
+                    new Message.Fetch(content, (first + Long.numberOfTrailingZeros(left)) * Fragments.PART_BYTES));
+        }
+        local.send(to.address(), datagram);
     }
 
     /** Returns whether the fetch got further than ever before, which resets the failover count. */

@@ -14,6 +14,8 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.transfer.Reassembly;
+import io.murmur.protocol.transfer.Windows;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.Message;
@@ -55,6 +57,7 @@ public final class ContentFetcher {
     private final ContentIndex index;
     private final ContentRoutes routes;
     private final Uploads uploads;
+    private final Windows windows = new Windows();
     private List<ContentFetch> fetches = List.of();
     private boolean ticking;
 
@@ -111,6 +114,12 @@ public final class ContentFetcher {
                 && start(key, PublicKeyContent.BYTES, agent, elsewhere, Purpose.READ);
     }
 
+    /** Returns whether the fetch of a value has advanced within this time. */
+    public boolean progresses(Hash content, long withinNanos) {
+        ContentFetch fetch = find(content);
+        return fetch != null && local.nowNanos() - fetch.progressNanos < withinNanos;
+    }
+
     private boolean start(Entry entry, Purpose purpose) {
         boolean started = start(entry.reference(), entry.referenceBytes(), entry.owner(), isRouted(entry), purpose);
         ContentFetch fetch = find(entry.reference());
@@ -132,8 +141,7 @@ public final class ContentFetcher {
         if (bytes > DatagramLayout.TOTAL_MAX || (purpose.compareTo(Purpose.EAGER) < 0 && !hasRoomToRelay(bytes))) {
             return false;
         }
-        Reassembly assembly = new Reassembly((int) bytes, Reassembly.WINDOW, local.nowNanos());
-        ContentFetch fetch = new ContentFetch(content, owner, routed, purpose, assembly);
+        ContentFetch fetch = new ContentFetch(local, windows, content, (int) bytes, owner, routed, purpose);
         fetch.onDemand = bytes > settings.contentBytesMax();
         if (!routes.useFirst(fetch)) {
             return false;
@@ -188,7 +196,7 @@ public final class ContentFetcher {
         Bytes content = local.content(request.content());
         if (content != null && request.offset() < content.length()) {
             int next = sendWindow(request, content, content.length(), reply);
-            if (request.offset() % Reassembly.PART_BYTES == 0) {
+            if (request.offset() % Fragments.PART_BYTES == 0) {
                 index.onSent(request.content(), next == content.length());
             }
         } else if (content != null || !relay(request, reply)) {
@@ -199,8 +207,8 @@ public final class ContentFetcher {
     /** Sends the parts of a window that are within the first {@code available} bytes. Returns the next offset. */
     static int sendWindow(Message.Fetch request, Bytes content, int available, Reply reply) {
         int at = request.offset();
-        for (int sent = 0; at < available && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
-            Bytes part = content.part(at, Math.min(Reassembly.PART_BYTES, available - at));
+        for (int sent = 0; at < available && sent < Fragments.WINDOW && reply.acceptsEntries(); sent++) {
+            Bytes part = content.part(at, Math.min(Fragments.PART_BYTES, available - at));
             reply.add(new Message.Chunk(request.content(), content.length(), at, part));
             at += part.length();
         }
@@ -219,7 +227,7 @@ public final class ContentFetcher {
         }
         long length = entry.referenceBytes();
         // A request for the last byte comes from a writer that counts replicas, which a relay is not.
-        if (request.offset() % Reassembly.PART_BYTES != 0 || request.offset() >= length - 1) {
+        if (request.offset() % Fragments.PART_BYTES != 0 || request.offset() >= length - 1) {
             return false;
         }
         Purpose purpose = reply.reach() == Scope.GROUP ? Purpose.SHARE : Purpose.RELAY;
@@ -230,7 +238,7 @@ public final class ContentFetcher {
             return false;
         }
         Reassembly assembly = fetch.assembly;
-        int end = request.offset() + Reassembly.WINDOW * Reassembly.PART_BYTES;
+        int end = request.offset() + Fragments.WINDOW * Fragments.PART_BYTES;
         if (assembly.isComplete()) {
             fetch.activeNanos = local.nowNanos();
         } else if (assembly.received() <= request.offset() && purpose == Purpose.RELAY && !mayKeepWaiting(fetch)) {
@@ -266,32 +274,20 @@ public final class ContentFetcher {
             return;
         }
         if (message.total() != fetch.assembly.total()) {
-            failOver(fetch);
+            if (fetch.isAwaiting()) { // otherwise it responds to a request from before the last failover
+                failOver(fetch);
+            }
             return;
         }
-        fetch.timeouts = 0;
-        if (fetch.assembly.accept(message.offset(), message.part(), local.nowNanos())) {
-            requestNext(fetch, reply);
-        } else if (fetch.routed && message.part().length() == PLACEHOLDER.length()) {
-            fetch.polling = true;
+        boolean isNew = fetch.accept(message.offset(), message.part(), local.nowNanos());
+        if (!isNew && fetch.routed && message.part().length() == PLACEHOLDER.length()) {
+            fetch.postpone(message.offset());
         }
         if (fetch.recordProgress(local.nowNanos())) {
             index.onProgress(fetch.content);
         }
         if (fetch.assembly.isComplete()) {
             finish(fetch);
-        }
-    }
-
-    /**
-     * Fetches that somebody waits for share several windows per round trip. Eager ones keep to one, because all members
-     * fetch from the writer at once.
-     */
-    private void requestNext(ContentFetch fetch, Reply reply) {
-        boolean awaited = fetch.purpose == Purpose.READ || routes.holder(fetch) != null;
-        int end = fetch.assembly.widen(awaited ? Reassembly.WINDOWS_MAX / fetches.size() : 1);
-        for (int at = fetch.assembly.received(); at < end; at += Reassembly.WINDOW * Reassembly.PART_BYTES) {
-            reply.add(new Message.Fetch(fetch.content, at));
         }
     }
 
@@ -302,7 +298,7 @@ public final class ContentFetcher {
         Hasher hasher = local.tools().hasher();
         if (!hasher.value(array, 0, array.length).equals(fetch.content)
                 && !PublicKeyContent.is(fetch.content, array, hasher)) {
-            fetch.assembly = new Reassembly(array.length, Reassembly.WINDOW, local.nowNanos());
+            fetch.discard();
             fetch.supplier = null;
             failOver(fetch);
             return;
@@ -348,16 +344,14 @@ public final class ContentFetcher {
         if (fetch.source == null) {
             return routes.useLocated(fetch);
         }
-        if (fetch.polling) {
-            fetch.polling = false;
-            fetch.assembly.restartTimeout(local.nowNanos());
-        } else if (!fetch.assembly.timeoutElapsed(local.nowNanos(), local.timeoutNanos(settings.intervalNanos()))) {
+        boolean silent = fetch.expire(local.nowNanos(), local.timeoutNanos(settings.intervalNanos()));
+        if (!silent && !fetch.paused) {
             return true;
-        } else if (!fetch.routed
-                || ++fetch.timeouts >= (fetch.search == null ? TIMEOUTS_MAX : ContentRoutes.FAILOVERS_MAX)) {
+        }
+        if (!fetch.routed || fetch.timeouts >= (fetch.search == null ? TIMEOUTS_MAX : ContentRoutes.FAILOVERS_MAX)) {
             return false;
         }
-        fetch.due = true;
+        fetch.paused = false;
         // readiness would stop waiting before a source that lacks the value does
         return !hasElapsed(fetch.activeNanos, index.isAwaited(fetch.content) ? TIMEOUTS_MAX : PATIENCE_INTERVALS);
     }
@@ -369,26 +363,17 @@ public final class ContentFetcher {
         }
     }
 
-    /** Starts the eager fetches that may start, and sends the requests that were queued during the current input. */
+    /** Starts the eager fetches that may start, and sends the requests that have room. */
     void sendRequests() {
         startEagerFetches();
-        for (int i = 0; i < fetches.size(); i++) {
-            ContentFetch fetch = fetches.get(i);
-            Source source = fetch.source;
-            if (fetch.due && source != null) {
-                fetch.due = false;
-                Message request = new Message.Fetch(fetch.content, fetch.assembly.received());
-                local.send(source.address(), request, source.reach());
-            }
-        }
+        windows.request(fetches, local.nowNanos());
     }
 
     /** Continues a fetch with another source, or ends it. */
     private void failOver(ContentFetch fetch) {
         if (routes.useNext(fetch)) {
             // The next source gets time to fetch the value itself, before the failovers are used up.
-            fetch.polling = fetch.routed;
-            fetch.due = !fetch.routed;
+            fetch.paused = fetch.routed;
             return;
         }
         fetches.remove(fetch);

@@ -5,6 +5,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.transfer.Reassembly;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.ExpiryMark;
@@ -16,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Fragments and reassembles entries that do not fit in a datagram. Concurrent reassemblies are bounded. */
 public final class Fragments {
+    /** The number of fragments or chunks that respond to one request. */
+    static final int WINDOW = 8;
+    /** Their length in bytes, which fits in any datagram. */
+    static final int PART_BYTES = 1_000;
+
+    private static final int ATTEMPTS_MAX = 8;
     private static final int OPEN_MAX = 64;
     private static final int OPEN_PER_PEER_MAX = 16;
     private static final int COMPLETED_MAX = 2 * OPEN_MAX;
@@ -31,20 +38,39 @@ public final class Fragments {
 
     private record Completed(long key, long version, long untilNanos) {}
 
-    /**
-     * An entry being reassembled.
-     *
-     * @param source the peer that sent the first fragment
-     * @param peers the peers known to have it; the last one is tried next
-     */
-    private record Open(
-            long key,
-            long version,
-            Address source,
-            ArrayDeque<Address> peers,
-            Scope reach,
-            Reassembly assembly,
-            @Nullable CreationContext context) {
+    /** An entry being reassembled. It is too short for a window that grows, and may come from several peers. */
+    private static final class Open {
+        final long key;
+        final long version;
+        final @Nullable CreationContext context;
+        final Reassembly assembly;
+        final Scope reach;
+        /** The peer that sent the first fragment. */
+        final Address source;
+        /** The peers known to have it. The last one is tried next. */
+        final ArrayDeque<Address> peers;
+
+        int windowEnd = PART_BYTES;
+        int attempts;
+        long progressNanos;
+
+        Open(Message.Fragment first, Reply reply) {
+            key = first.key();
+            version = first.version();
+            context = first.context();
+            assembly = new Reassembly(first.total(), PART_BYTES);
+            reach = reply.reach();
+            source = reply.to();
+            peers = new ArrayDeque<>(List.of(source));
+        }
+
+        /** Returns the request for a window from the first missing fragment, and restarts the timeout. */
+        Message.Want request(long nowNanos) {
+            progressNanos = nowNanos;
+            windowEnd = assembly.received() + WINDOW * PART_BYTES;
+            return new Message.Want(key, assembly.received());
+        }
+
         /** Adds a peer that has the entry. It is tried next, because the others may be busy serving it. */
         void add(Address peer) {
             if (!peers.contains(peer)) {
@@ -83,8 +109,8 @@ public final class Fragments {
      */
     static void send(Entry entry, boolean expires, int offset, @Nullable CreationContext context, Reply reply) {
         byte[] bytes = entry.encode();
-        int end = Math.min(bytes.length, offset == 0 ? 1 : offset + Reassembly.WINDOW * Reassembly.PART_BYTES);
-        for (int at = offset; at < end && reply.acceptsEntries(); at += Reassembly.PART_BYTES) {
+        int end = Math.min(bytes.length, offset == 0 ? 1 : offset + WINDOW * PART_BYTES);
+        for (int at = offset; at < end && reply.acceptsEntries(); at += PART_BYTES) {
             Message fragment = fragment(entry, bytes, at, at == 0 ? context : null);
             reply.addTogether(expires ? List.of(ExpiryMark.of(entry), fragment) : List.of(fragment));
         }
@@ -96,7 +122,7 @@ public final class Fragments {
     }
 
     private static Message.Fragment fragment(Entry entry, byte[] bytes, int offset, @Nullable CreationContext context) {
-        Bytes part = Bytes.copyOf(bytes, offset, Math.min(Reassembly.PART_BYTES, bytes.length - offset));
+        Bytes part = Bytes.copyOf(bytes, offset, Math.min(PART_BYTES, bytes.length - offset));
         return new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, offset, part, context);
     }
 
@@ -107,10 +133,15 @@ public final class Fragments {
         if (entry == null) {
             return null;
         }
-        if (entry.assembly.accept(fragment.offset(), fragment.part(), nowNanos)) {
-            reply.add(new Message.Want(fragment.key(), entry.assembly.received()));
+        int received = entry.assembly.received();
+        if (fragment.offset() < entry.windowEnd && entry.assembly.accept(fragment.offset(), fragment.part())) {
+            entry.progressNanos = nowNanos;
+            entry.attempts = fragment.offset() == received ? 0 : entry.attempts;
         }
         if (!entry.assembly.isComplete()) {
+            if (entry.assembly.received() >= entry.windowEnd) {
+                reply.add(entry.request(nowNanos));
+            }
             return null;
         }
         open.remove(entry);
@@ -141,10 +172,8 @@ public final class Fragments {
                 || isCompleted(fragment, nowNanos)) {
             return null;
         }
-        Reassembly assembly = new Reassembly(fragment.total(), 1, nowNanos);
-        ArrayDeque<Address> peers = new ArrayDeque<>(List.of(reply.to()));
-        Open started = new Open(
-                fragment.key(), fragment.version(), reply.to(), peers, reply.reach(), assembly, fragment.context());
+        Open started = new Open(fragment, reply);
+        started.progressNanos = nowNanos;
         open.add(started);
         return started;
     }
@@ -190,8 +219,8 @@ public final class Fragments {
         for (Open entry : open) {
             if (entry.key == offer.key() && entry.version == offer.version()) {
                 entry.add(reply.to());
-                if (entry.assembly.timeoutElapsed(nowNanos, timeoutNanos)) {
-                    reply.add(new Message.Want(entry.key, entry.assembly.received()));
+                if (nowNanos - entry.progressNanos >= timeoutNanos) {
+                    reply.add(entry.request(nowNanos));
                 }
                 return true;
             }
@@ -201,10 +230,11 @@ public final class Fragments {
 
     /** Retries reassemblies that made no progress in {@code timeoutNanos}, and abandons those out of retries. */
     void retryStalled(AgentContext local, long timeoutNanos) {
-        open.removeIf(entry -> entry.assembly.exhausted());
+        open.removeIf(entry -> entry.attempts > ATTEMPTS_MAX);
         for (Open entry : open) {
-            if (entry.assembly.stalled(local.nowNanos(), timeoutNanos)) {
-                local.send(entry.next(), new Message.Want(entry.key, entry.assembly.received()), entry.reach);
+            if (local.nowNanos() - entry.progressNanos >= timeoutNanos) {
+                entry.attempts++;
+                local.send(entry.next(), entry.request(local.nowNanos()), entry.reach);
             }
         }
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests one agent that fetches a large value from peers that respond correctly, incorrectly or not at all. */
 class ContentFetcherTest {
-    private static final int PART = Reassembly.PART_BYTES;
+    private static final int PART = Fragments.PART_BYTES;
     private static final int OWNER = 1;
 
     private final Rig rig = new Rig(20, Settings.lan());

@@ -18,8 +18,8 @@ class FragmentsTest {
 
     private static Message.Fragment fragment(Entry entry, int number) {
         byte[] bytes = entry.encode();
-        int offset = number * Reassembly.PART_BYTES;
-        Bytes part = Bytes.copyOf(bytes, offset, Math.min(Reassembly.PART_BYTES, bytes.length - offset));
+        int offset = number * Fragments.PART_BYTES;
+        Bytes part = Bytes.copyOf(bytes, offset, Math.min(Fragments.PART_BYTES, bytes.length - offset));
         return new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, offset, part);
     }
 
@@ -32,7 +32,7 @@ class FragmentsTest {
     }
 
     private void receiveAll(Entry entry) {
-        for (int number = 0; number * Reassembly.PART_BYTES < entry.encodedLength(); number++) {
+        for (int number = 0; number * Fragments.PART_BYTES < entry.encodedLength(); number++) {
             rig.receive(1, fragment(entry, number));
         }
     }
@@ -50,7 +50,7 @@ class FragmentsTest {
     void requestsTheRemainingFragmentsFromOnePeerOnly() {
         rig.receive(1, fragment(old, 0));
         rig.receive(3, fragment(old, 0));
-        assertEquals(List.of(Reassembly.PART_BYTES), requested());
+        assertEquals(List.of(Fragments.PART_BYTES), requested());
         receiveAll(old);
         rig.sent();
         rig.receive(4, fragment(old, 0));

@@ -184,8 +184,8 @@ class PayloadBoundTest {
 
     private static void fragments(Rig rig, Entry entry) {
         byte[] bytes = entry.encode();
-        for (int at = 0; at < bytes.length; at += Reassembly.PART_BYTES) {
-            Bytes part = Bytes.copyOf(bytes, at, Math.min(Reassembly.PART_BYTES, bytes.length - at));
+        for (int at = 0; at < bytes.length; at += Fragments.PART_BYTES) {
+            Bytes part = Bytes.copyOf(bytes, at, Math.min(Fragments.PART_BYTES, bytes.length - at));
             rig.receive(1, new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, at, part));
         }
     }

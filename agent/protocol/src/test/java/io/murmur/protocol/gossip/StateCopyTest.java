@@ -74,6 +74,13 @@ class StateCopyTest {
         assertTrue(repeated < ENTRIES / 4, repeated + " entries were repeated");
     }
 
+    @Test
+    @Tag("thorough")
+    void aDistantCopyTakesFewRoundTrips() {
+        swarm.network().latency(20 * MILLI, 20 * MILLI);
+        assertCatchesUp(join(2, Version.NEVER), 1_500 * MILLI);
+    }
+
     private List<Message> responseTo(String hex) {
         swarm.history().clear();
         Message request = new Message.Extension(Bytes.of(HexFormat.of().parseHex(hex.replace(" ", ""))));

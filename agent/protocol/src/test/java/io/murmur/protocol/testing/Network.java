@@ -1,6 +1,9 @@
 package io.murmur.protocol.testing;
 
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.SendBudget;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The simulated network of a small swarm, with latency, loss, duplication and partitions. */
@@ -14,6 +17,11 @@ public final class Network {
     private double duplication;
     private @Nullable Link open;
     private @Nullable Lossy lossy;
+    private long bytesPerSecond;
+    private long queueNanosMax;
+
+    /** When each agent's uplink has sent all that is queued. */
+    private final Map<Integer, Long> idleNanos = new HashMap<>();
 
     /** Decides whether datagrams from one agent reach another. */
     @FunctionalInterface
@@ -53,6 +61,31 @@ public final class Network {
     public Network lossy(Lossy shares) {
         lossy = shares;
         return this;
+    }
+
+    /** Limits the rate at which each agent sends. A datagram that would wait for longer than the queue is dropped. */
+    public Network bandwidth(long bitsPerSecond, long queueNanos) {
+        bytesPerSecond = bitsPerSecond / Byte.SIZE;
+        queueNanosMax = queueNanos;
+        return this;
+    }
+
+    /** Returns how long a datagram that an agent sends now would wait for its uplink. */
+    public long queueNanos(int from, long nowNanos) {
+        return Math.max(0, idleNanos.getOrDefault(from, 0L) - nowNanos);
+    }
+
+    /** Queues a datagram. Returns how long it takes to leave, or a negative number if it is dropped. */
+    long enqueue(int from, int length, long nowNanos) {
+        if (bytesPerSecond == 0) {
+            return 0;
+        }
+        long nanos = queueNanos(from, nowNanos) + (length + SendBudget.OVERHEAD_BYTES) * Swarm.SECOND / bytesPerSecond;
+        if (nanos > queueNanosMax) {
+            return -1;
+        }
+        idleNanos.put(from, nowNanos + nanos);
+        return nanos;
     }
 
     /** Cuts all links except these. */

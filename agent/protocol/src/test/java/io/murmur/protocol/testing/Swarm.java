@@ -364,11 +364,17 @@ public final class Swarm {
     }
 
     private void carry(int from, int to, Bytes bytes) {
+        long queued = network.enqueue(from, bytes.length(), nowNanos);
         for (int copies = network.duplicates() ? 2 : 1; copies > 0; copies--) {
             long latency = network.latency(from, to);
-            if (latency >= 0) {
+            if (latency >= 0 && queued >= 0) {
                 long sentMillis = (nowNanos + clocks.getOrDefault(from, 0L)) / MILLI;
-                deliver(nodes.get(from).source, to, timestamps ? sentMillis : Agent.NO_TIMESTAMP, bytes, latency);
+                deliver(
+                        nodes.get(from).source,
+                        to,
+                        timestamps ? sentMillis : Agent.NO_TIMESTAMP,
+                        bytes,
+                        queued + latency);
             }
         }
     }

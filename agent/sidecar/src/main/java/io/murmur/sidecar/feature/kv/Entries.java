@@ -130,20 +130,28 @@ public final class Entries {
         });
     }
 
-    /** Returns the value of an entry. A large value may have to be fetched from another agent. */
+    /** Returns the value of an entry. If it must be fetched from another agent, waits while that progresses. */
     byte[] value(Entry entry) throws ApiException {
         if (entry.kind() != Kind.REFERENCE) {
             return entry.value();
         }
-        CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
-        // The fetch continues after the timeout, so a retry may succeed.
-        Bytes bytes = AgentCalls.await(
-                fetching.copy().completeOnTimeout(null, AgentCalls.TIMEOUT_SECONDS, TimeUnit.SECONDS),
-                2 * AgentCalls.TIMEOUT_SECONDS);
-        if (bytes == null) {
-            throw new ApiException(ProblemKind.ELSEWHERE, whyUnavailable(entry, fetching.isDone()));
+        long timeoutNanos = TimeUnit.SECONDS.toNanos(AgentCalls.TIMEOUT_SECONDS);
+        while (true) {
+            CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
+            // The fetch continues after the timeout, so a retry may succeed.
+            CompletableFuture<@Nullable Bytes> waiting =
+                    fetching.copy().completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
+            boolean progresses = AgentCalls.await(waiting, 2 * AgentCalls.TIMEOUT_SECONDS) == null
+                    && AgentCalls.await(
+                            node.execute((agent, now) -> agent.fetchProgresses(now, entry.reference(), timeoutNanos)));
+            Bytes bytes = fetching.getNow(null);
+            if (bytes != null) {
+                return bytes.toArray();
+            }
+            if (!progresses) {
+                throw new ApiException(ProblemKind.ELSEWHERE, whyUnavailable(entry, fetching.isDone()));
+            }
         }
-        return bytes.toArray();
     }
 
     private String whyUnavailable(Entry entry, boolean failed) {
