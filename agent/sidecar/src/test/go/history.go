@@ -69,11 +69,22 @@ func history(number int, sockets []string) map[string]int {
 		at, random := dial(sockets[(number+i)%len(sockets)]), seeded(-2-i)
 		repeat(random, func() { countUnderLock(at, random) })
 	}
+	var agents []*agent
+	for _, socket := range sockets {
+		agents = append(agents, dial(socket))
+	}
+	// A client waits for its response, so its read at a paused agent predates the writes that the agent misses.
+	// These reads wait for nobody, and are there when a deposed leader resumes.
+	probe := func(key string) {
+		for _, at := range agents {
+			working.Go(func() { checkFresh(at, key) })
+		}
+	}
 	clients := make([]client, 2*len(sockets))
 	for i := range clients {
 		c := &clients[i]
 		*c = client{agent: dial(sockets[i/2]), history: number, number: i, random: seeded(i)}
-		repeat(c.random, func() { c.act(kept) })
+		repeat(c.random, func() { c.act(kept, probe) })
 	}
 	awaitProgress()
 	fmt.Println()
@@ -133,7 +144,7 @@ func (c *client) fresh() string {
 	return fmt.Sprintf("%d.%d", c.number, c.writes)
 }
 
-func (c *client) act(kept io.Writer) {
+func (c *client) act(kept io.Writer, probe func(key string)) {
 	keys := c.random.Perm(keyCount)
 	get := step{op: "get", key: keys[0]}
 	put := func(i int) step { return step{"put", keys[i], c.fresh()} }
@@ -156,6 +167,7 @@ func (c *client) act(kept io.Writer) {
 		key := fmt.Sprintf("kept/%d/%s", c.history, c.fresh())
 		if _, result := c.ledger("PUT", "/"+key+deadline, key, ""); result == committed {
 			must(fmt.Fprintln(kept, key))
+			probe(key)
 		}
 	}
 }
@@ -217,6 +229,13 @@ func list(at *agent, prefix string) map[string]string {
 		after, more = page.Next, page.Next != ""
 	}
 	return held
+}
+
+// checkFresh reads a key whose only write has been acknowledged.
+func checkFresh(at *agent, key string) {
+	if reply, result := at.ledger("GET", "/"+key+deadline, "", ""); result == committed && reply.Value != key {
+		log.Fatal("a read is stale: ", key)
+	}
 }
 
 func checkKept(at *agent, prefix string) map[string]int {

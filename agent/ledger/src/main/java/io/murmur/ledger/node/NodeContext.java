@@ -11,6 +11,7 @@ import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.raft.ReplicaAssignment;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The state shared by the components of one agent's ledger. */
@@ -39,6 +40,12 @@ record NodeContext(
 
     Duration electionTimeouts(int count) {
         return settings.pacing().electionTimeout().multipliedBy(count);
+    }
+
+    /** Sends a request to another agent, if connected. */
+    CompletableFuture<PeerReply> send(LedgerPeer peer, int shard, PeerRequest.Body body, Duration timeout) {
+        return links.send(
+                agents.locate(peer).address(), new PeerRequest(peer.id(), file.ledger(), shard, body), timeout);
     }
 
     /** Sends a request to another agent and waits for the reply. */

@@ -53,12 +53,16 @@ final class PeerRequestHandler {
             case PeerRequest.Pledge pledge -> async(() -> founding.pledge(pledge));
             case PeerRequest.Invite invite -> atSlot(request, slot -> async(() -> slot.invite(invite)));
             case PeerRequest.Dismiss dismiss -> atSlot(request, slot -> async(() -> slot.dismiss(dismiss)));
+            case PeerRequest.Submit(CommandBatch batch)
+            when !batch.needsEntry() ->
+                atLeader(request, replica -> slots.get(replica.shard()).reader().offer(batch));
             case PeerRequest.Submit(CommandBatch batch) -> atLeader(request, replica -> replica.submit(batch));
             case PeerRequest.Follow(String prefix, long after) ->
                 atLeader(request, replica -> async(() -> new PeerReply.Changes(replica.follow(prefix, after))));
             case PeerRequest.Prove prove -> atLeader(request, replica -> async(() -> prove(replica, prove)));
             case PeerRequest.Locks(LockQuery query) -> atLeader(request, replica -> async(() -> locks(replica, query)));
-            case PeerRequest.Inspect _ -> atSlot(request, slot -> async(() -> ShardInspector.reply(node, slot)));
+            case PeerRequest.Inspect _ ->
+                atSlot(request, slot -> CompletableFuture.completedFuture(ShardInspector.reply(node, slot)));
             case PeerRequest.Admin(AdminRequest admin) ->
                 atSlot(request, slot -> async(() -> admins.get(slot.shard()).handle(admin)));
         };

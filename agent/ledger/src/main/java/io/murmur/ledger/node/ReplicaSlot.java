@@ -10,6 +10,7 @@ import io.murmur.ledger.raft.ReplicaAssignment;
 import io.murmur.ledger.raft.ShardGroup;
 import io.murmur.ledger.raft.ShardReplica;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,14 @@ final class ReplicaSlot {
 
     private static final long JOIN_NANOS = 120_000_000_000L;
 
+    /** The most that a silent follower delays a read. */
+    private static final Duration HEDGE_DELAY = Duration.ofMillis(10);
+
     private final NodeContext node;
     private final RaftHost host;
     private final Charter charter;
     private final int shard;
+    private final BatchReader reader;
     private volatile @Nullable ShardReplica replica;
     private volatile long ledNanos = System.nanoTime();
     private long triedNanos = System.nanoTime() - RESTART_NANOS;
@@ -41,10 +46,20 @@ final class ReplicaSlot {
         this.host = host;
         this.charter = charter;
         this.shard = shard;
+        this.reader = new BatchReader(
+                this::leading,
+                new LeadershipCheck(
+                        peer -> node.send(peer, shard, new PeerRequest.Inspect(), ShardInspector.TIMEOUT),
+                        HEDGE_DELAY,
+                        node.electionTimeouts(1)));
     }
 
     int shard() {
         return shard;
+    }
+
+    BatchReader reader() {
+        return reader;
     }
 
     Optional<ShardReplica> replica() {

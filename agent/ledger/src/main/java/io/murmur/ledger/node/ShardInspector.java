@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardInspector {
     static final String SOURCE = "inspection";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** A follower learns of a commit with the next heartbeat, so it gets this long to catch up. */
     private static final long CATCH_UP_NANOS = 3_000_000_000L;
@@ -52,7 +52,7 @@ final class ShardInspector {
         this.slot = slot;
     }
 
-    /** Returns this agent's reply to {@link PeerRequest.Inspect}. It never waits for the state machine. */
+    /** Returns this agent's reply to {@link PeerRequest.Inspect}. It never blocks. Reads rely on a fresh term. */
     static PeerReply reply(NodeContext node, ReplicaSlot slot) {
         Optional<ShardReplica> running =
                 slot.replica().filter(replica -> replica.failure().isEmpty() && !replica.isClosed());
@@ -63,18 +63,19 @@ final class ShardInspector {
             return new PeerReply.Declined("its replica has lost entries, and waits for them");
         }
         ShardGroup group = running.get().group();
-        LedgerStatus.OfShard status = running.get().status();
+        long term = group.term();
+        long applied = running.get().appliedIndex();
         String leader = group.leader()
                 .filter(peer -> !peer.equals(node.self()) || group.isLeader())
                 .map(LedgerPeer::id)
                 .orElse("");
         return new PeerReply.Inspected(new ReplicaReport(
                 leader,
-                status.term(),
+                term,
                 group.members(),
                 group.isSettled(),
-                status.commitIndex(),
-                status.appliedIndex(),
+                Math.max(applied, group.commitIndex()),
+                applied,
                 List.of()));
     }
 

@@ -61,8 +61,26 @@ public final class ShardGroup {
 
     /** Returns whether no membership change is in progress. */
     public boolean isSettled() {
-        RaftConfiguration members = division.getRaftConf();
+        return isSettled(division.getRaftConf());
+    }
+
+    private boolean isSettled(RaftConfiguration members) {
         return members.getPreviousPeers().isEmpty() && members.getLogEntryIndex() <= commitIndex();
+    }
+
+    /** Returns the claim to lead in a term of which this replica has applied an entry. */
+    Optional<Leadership> leadership(long appliedTerm) {
+        RaftConfiguration members = division.getRaftConf();
+        long committed = commitIndex();
+        // The term is read last. It only grows, so the role and the members are those of that term.
+        if (!isLeader() || !isSettled(members) || members.getPeer(division.getId()) == null || term() != appliedTerm) {
+            return Optional.empty();
+        }
+        List<LedgerPeer> followers = members.getCurrentPeers().stream()
+                .filter(peer -> !peer.getId().equals(division.getId()))
+                .map(ShardGroup::fromRatis)
+                .toList();
+        return Optional.of(new Leadership(division.getId().toString(), appliedTerm, committed, followers));
     }
 
     public long term() {

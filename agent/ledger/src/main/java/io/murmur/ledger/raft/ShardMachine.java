@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.LogBatch;
 import io.murmur.ledger.state.ShardAnswer;
 import io.murmur.ledger.state.ShardSizes;
@@ -157,6 +158,11 @@ final class ShardMachine extends BaseStateMachine {
 
     synchronized <T> T read(Function<ShardState, T> reader) {
         return reader.apply(state);
+    }
+
+    /** See {@link ShardState#query}. Empty if a batch has thrown, and left a part of its writes. */
+    synchronized Optional<List<ShardAnswer>> query(CommandBatch batch, long term) {
+        return midBatch ? Optional.empty() : state.query(batch, term, BatchProposer.stampMillis());
     }
 
     /** Waits until a condition on the position or the lock revision holds, or until the deadline. */

@@ -9,6 +9,7 @@ import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.KeyTree;
 import io.murmur.ledger.state.LockQuery;
+import io.murmur.ledger.state.ShardAnswer;
 import io.murmur.ledger.state.ShardSizes;
 import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
@@ -63,6 +64,20 @@ public final class ShardReplica {
 
     public CompletableFuture<PeerReply> submit(CommandBatch batch) {
         return proposer.offer(batch);
+    }
+
+    /** Returns this replica's claim to lead. Empty if it has none, and during a membership change. */
+    public Optional<Leadership> leadership() {
+        return group.leadership(machine.getLastAppliedTermIndex().getTerm())
+                .filter(_ -> failure().isEmpty());
+    }
+
+    /**
+     * Executes reads under a confirmed claim. Empty if they must go through the log. A former leader may have applied a
+     * committed entry first, and shown it to a watch or a read, so this replica must have applied it too.
+     */
+    public Optional<List<ShardAnswer>> query(CommandBatch batch, Leadership claim) {
+        return appliedIndex() < claim.commitIndex() ? Optional.empty() : machine.query(batch, claim.term());
     }
 
     /** Returns whether this leader should commit an entry, to advance the clock that expires sessions. */
@@ -190,11 +205,15 @@ public final class ShardReplica {
         return !division.getInfo().isAlive();
     }
 
+    public long appliedIndex() {
+        return Math.max(0, machine.getLastAppliedTermIndex().getIndex());
+    }
+
     public LedgerStatus.OfShard status() {
         LedgerStatus.Part part = group.role();
         String leader = group.leader().map(LedgerPeer::name).orElse("");
         List<String> members = group.members().stream().map(LedgerPeer::name).toList();
-        long applied = Math.max(0, machine.getLastAppliedTermIndex().getIndex());
+        long applied = appliedIndex();
         long committed = Math.max(applied, group.commitIndex());
         ShardSizes sizes = sizes();
         return new LedgerStatus.OfShard(

@@ -8,7 +8,10 @@ import java.util.concurrent.CompletableFuture;
 /** Submits commands to shards, which apply each at most once. */
 public interface ShardCalls {
 
-    /** Returns the result, which is never {@code Again} or {@code Failed}, or fails with a {@link LedgerException}. */
+    /**
+     * Returns the result, or fails with a {@link LedgerException}. The result is never {@code Failed}, and {@code Again}
+     * only for a scan at {@link ShardCommand.Scan#ANY_TIME}.
+     */
     CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestContext context);
 
     default CompletableFuture<Boolean> flag(int shard, ShardCommand command, RequestContext context) {

@@ -209,7 +209,9 @@ final class ShardLane {
 
     private void deliver(Waiting waiting, ShardAnswer answer) {
         switch (answer) {
-            case ShardAnswer.Again _ -> park(waiting);
+            case ShardAnswer.Again _
+            when !(waiting.command instanceof ShardCommand.Scan scan
+                    && scan.askedMillis() == ShardCommand.Scan.ANY_TIME) -> park(waiting);
             case ShardAnswer.Failed failed
             when failed.message().equals(ShardState.RESTORING) -> failLater(waiting, failed);
             case ShardAnswer.Failed failed -> fail(waiting, failed.reason(), failed.message());
@@ -221,7 +223,7 @@ final class ShardLane {
         }
     }
 
-    /** Each rejection costs a log entry, so clients that retry without backoff would slow down the restore. */
+    /** Each rejected write costs a log entry, so clients that retry without backoff would slow down the restore. */
     private void failLater(Waiting waiting, ShardAnswer.Failed failed) {
         long remainingMillis = TimeUnit.NANOSECONDS.toMillis(waiting.context.endNanos() - System.nanoTime());
         after(

@@ -10,6 +10,11 @@ import java.util.List;
  */
 public record CommandBatch(long sender, long sequence, List<ShardCommand> commands, List<String> traces) {
 
+    /** Returns whether the batch must go through the log. A mark must, because its sender may wait for the entry. */
+    public boolean needsEntry() {
+        return commands.stream().anyMatch(command -> !command.isReadOnly() || command instanceof ShardCommand.Mark);
+    }
+
     public int weight() {
         int weight = 32 + 3 * StepRules.TRACE_CHARS_MAX * traces.size();
         for (ShardCommand command : commands) {

@@ -26,7 +26,10 @@ public sealed interface ShardCommand {
     record Forget(long transaction) implements ShardCommand {}
 
     /** Lists keys, once the transactions that were open at {@code askedMillis} by the shard's clock have finished. */
-    record Scan(String prefix, String after, int limit, long askedMillis) implements ShardCommand {}
+    record Scan(String prefix, String after, int limit, long askedMillis) implements ShardCommand {
+        /** Needs no mark, but new transactions could block it for ever. Its sender therefore gets {@code Again}. */
+        public static final long ANY_TIME = Long.MAX_VALUE;
+    }
 
     /** Returns the position of the last change, and the time. Like any command, it advances the shard's clock. */
     record Mark() implements ShardCommand {}

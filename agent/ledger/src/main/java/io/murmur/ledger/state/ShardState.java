@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -54,8 +55,17 @@ public final class ShardState {
         lockHistory.startHere();
     }
 
-    /** Returns whether an entry with this stamp would expire a session. */
-    public boolean hasOverdueSession(long term, long stampMillis) {
+    /**
+     * Returns the results that an entry with this stamp would give a batch of reads, and changes nothing. Empty if the
+     * batch needs an entry, or if that entry would first expire a session.
+     */
+    public Optional<List<ShardAnswer>> query(CommandBatch batch, long term, long stampMillis) {
+        return batch.needsEntry() || hasOverdueSession(term, stampMillis)
+                ? Optional.empty()
+                : Optional.of(executeAll(batch));
+    }
+
+    private boolean hasOverdueSession(long term, long stampMillis) {
         return sessions.isOverdue(clock.at(term, stampMillis).nowMillis());
     }
 

@@ -164,6 +164,17 @@ class LockWaitersTest {
     }
 
     @Test
+    void aRefusalThatArrivesAfterTheTurnHasComeIsRetriedAtOnce() {
+        List<Contender> queue = queue(1);
+        long refused = shard.state.position();
+        close(queue.getFirst());
+        deliverAll();
+        LockWaiters waiters = agents.getFirst().waiters();
+        assertTrue(waiters.await("l", queue.get(1).session, refused).isDone());
+        assertFalse(waiters.await("l", queue.get(2).session, refused).isDone());
+    }
+
+    @Test
     void noTurnIsMissedInAnyOrderOfMessages() {
         List<Contender> open = new ArrayList<>();
         for (int round = 0; round < 2000; round++) {

@@ -52,6 +52,31 @@ class ShardStateProperties {
         assertEquals(plain.snapshot(), shaken.snapshot());
     }
 
+    @Property(tries = 50)
+    void aReadWithoutAnEntryChangesNothingAndReturnsWhatAnEntryWould(@ForAll long seed) {
+        Random random = new Random(seed);
+        ShardState state = new ShardState(List.of(), 600, List.of());
+        List<ShardCommand> reads = List.of(
+                new ShardCommand.ReadLock("l"),
+                new ShardCommand.ListSessions(),
+                new ShardCommand.Scan("", "", 3, ShardCommand.Scan.ANY_TIME));
+        int served = 0;
+        for (int i = 0; i < 200; i++) {
+            ShardCommand command = random.nextBoolean() ? command(random, state, i) : reads.get(random.nextInt(3));
+            CommandBatch batch = new CommandBatch(0, i, List.of(command), List.of());
+            long term = 1L + i / 50;
+            List<SnapshotPiece> before = state.snapshot();
+            var read = state.query(batch, term, 300L * i);
+            assertEquals(before, state.snapshot());
+            var logged = state.apply(new LogBatch(i, term, 300L * i, List.of(batch)), term);
+            if (read.isPresent()) {
+                assertEquals(logged.getFirst(), read.get());
+                served++;
+            }
+        }
+        assertTrue(served > 50);
+    }
+
     @Property(tries = 20)
     void noLockHasMoreHoldersThanPermitsAndTokensOnlyGrow(@ForAll long seed) {
         Random random = new Random(seed);
