@@ -63,7 +63,7 @@ class ApplicationsTraceIT {
     @Test
     void pythonWritesAndJavaWatchesInAnotherGroupInOneTrace(@TempDir Path bin) throws Exception {
         assumeTrue(
-                python("import httpx, opentelemetry.sdk, opentelemetry.exporter.otlp.proto.http")
+                python("import aiohttp, opentelemetry.sdk, opentelemetry.exporter.otlp.proto.http")
                         .isPresent(),
                 "skipped: there is no python3 with the packages of .ci/requirements.txt");
         for (String program : List.of("jaeger", "otelcol")) {
