@@ -1,11 +1,12 @@
 package io.murmur.sidecar.host.node;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** A long loop of one request. Virtual threads are not preempted, so it yields regularly to other requests. */
 public final class Scan {
-    private static final int STEPS_PER_TURN = 128;
+    private static final int STEPS_PER_TURN = 512;
 
     private int steps;
 
@@ -18,10 +19,10 @@ public final class Scan {
         return items.peek(_ -> scan.step());
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread does give up its carrier
     public void step() {
         if (++steps % STEPS_PER_TURN == 0 && Thread.currentThread().isVirtual()) {
-            Thread.yield();
+            // After Thread.yield, a carrier keeps serving the queue of the threads that yield, and no new request.
+            LockSupport.parkNanos(1);
         }
     }
 }
