@@ -131,7 +131,7 @@ final class ReplicaEraser {
         byte[] filling = new byte[LedgerLimits.VALUE_BYTES_MAX];
         Arrays.fill(filling, (byte) '.');
         ShardCommand padding = new ShardCommand.Run(
-                Collections.nCopies(3, new LedgerStep.ExpectValue("\0padding", Bytes.of(filling))));
+                Collections.nCopies(3, new LedgerStep.ExpectValue(ShardCommand.PADDING_KEY, Bytes.of(filling))));
         await(replica, "its log has not started a new segment", () -> {
             long applied = applied(replica);
             if (ReplicaFiles.segments(directory).stream()

@@ -10,9 +10,9 @@ import java.util.List;
  */
 public record CommandBatch(long sender, long sequence, List<ShardCommand> commands, List<String> traces) {
 
-    /** Returns whether the batch must go through the log. A mark must, because its sender may wait for the entry. */
+    /** Returns whether the batch must go through the log. */
     public boolean needsEntry() {
-        return commands.stream().anyMatch(command -> !command.isReadOnly() || command instanceof ShardCommand.Mark);
+        return commands.stream().anyMatch(ShardCommand::needsEntry);
     }
 
     public int weight() {

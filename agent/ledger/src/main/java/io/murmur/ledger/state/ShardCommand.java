@@ -9,6 +9,8 @@ import java.util.List;
 
 /** A command in a shard's log. New cases go last. */
 public sealed interface ShardCommand {
+    /** A condition on this key only fills the log. */
+    String PADDING_KEY = "\0padding";
 
     /** A single-shard transaction. */
     record Run(List<LedgerStep> steps) implements ShardCommand {}
@@ -58,6 +60,18 @@ public sealed interface ShardCommand {
             case Run run -> run.steps().stream().noneMatch(StepRules::mayWrite);
             case Scan _, Mark _, ListSessions _, ReadLock _ -> true;
             default -> false;
+        };
+    }
+
+    /** Returns whether this must go through the log. The sender of a mark or of padding waits for its entry. */
+    default boolean needsEntry() {
+        return switch (this) {
+            case Mark _ -> true;
+            case Run run
+            when run.steps().stream()
+                    .anyMatch(step -> step instanceof LedgerStep.ExpectValue it
+                            && it.key().equals(PADDING_KEY)) -> true;
+            default -> !isReadOnly();
         };
     }
 
