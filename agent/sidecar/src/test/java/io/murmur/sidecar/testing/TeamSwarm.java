@@ -45,6 +45,7 @@ public final class TeamSwarm implements AutoCloseable {
                 Eventually.until(() -> new LedgerPrefixes(Objects.requireNonNull(server.ledger())).isAvailable()
                         && server.feature(GatewayDirectory.class).serving().size() == NAMES.size());
             }
+            Eventually.until(() -> run("ledger", "list").code() == 0); // the first election may still be running
         }
         Eventually.until(
                 () -> servers.nodes().stream().allMatch(node -> node.view().stage() == Lifecycle.READY));
