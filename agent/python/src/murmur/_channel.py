@@ -11,7 +11,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, TypeAlias
 
 from . import _fork
-from ._endpoint import Endpoint, is_readable
+from ._endpoint import Endpoint, abort, is_readable
 from ._frames import CANCEL, CREDIT, PART, Frame, FrameParser, encode
 from ._wire import read_problem
 from .errors import MurmurError, OutcomeUnknown, Unavailable
@@ -65,7 +65,7 @@ class Channel:
         except (OSError, EOFError) as error:
             return self._endpoint.failure(error, sent=True)
         finally:
-            self._writer.transport.abort()
+            abort(self._writer.transport)
 
     def send(self, kind: int, id: int, texts: Sequence[bytes] = (), body: bytes = b"") -> None:
         self._unsent.append(encode(kind, id, texts, body))

@@ -1,5 +1,6 @@
 """Where an agent is, and how to authenticate to it."""
 
+import contextlib
 import errno
 import os
 import re
@@ -45,6 +46,12 @@ class Endpoint:
         if isinstance(error, TimeoutError):
             return OutcomeUnknown(f"the agent at {self.api} did not respond in time", "timeout")
         return OutcomeUnknown(f"the connection to the agent at {self.api} was lost: {reason}", "disconnected")
+
+
+def abort(transport: Any) -> None:
+    """asyncio raises if the loop has ended, or if the transport has closed after its last buffered write."""
+    with contextlib.suppress(RuntimeError, AttributeError):
+        transport.abort()
 
 
 def is_readable(socket: Any) -> bool:

@@ -1,7 +1,6 @@
 """One HTTP connection, by aiohttp. `_blocking.transport` has the same names on the standard library."""
 
 import asyncio
-import contextlib
 import weakref
 from typing import Any
 
@@ -10,7 +9,7 @@ import yarl
 from aiohttp.connector import Connection
 
 from .. import _fork
-from .._endpoint import KEEP_ALIVE_SECONDS, Endpoint, is_readable
+from .._endpoint import KEEP_ALIVE_SECONDS, Endpoint, abort, is_readable
 
 
 class _Connector(aiohttp.BaseConnector):
@@ -108,8 +107,7 @@ class AsyncTransport:
     def interrupt(self) -> None:
         """Ends another task's read."""
         if transport := self._connector.transport:
-            with contextlib.suppress(RuntimeError):  # its loop has ended
-                transport.abort()
+            abort(transport)
 
     async def close(self) -> None:
         self.interrupt()
