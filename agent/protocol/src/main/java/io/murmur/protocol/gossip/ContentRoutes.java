@@ -130,9 +130,8 @@ final class ContentRoutes {
         if (fetch.search == null && fetch.owner != local.id() && useSearch(fetch, new Search.Agent(fetch.owner))) {
             return true;
         }
-        return fetch.onDemand
-                && !(fetch.search instanceof Search.Holder)
-                && useSearch(fetch, new Search.Holder(fetch.content));
+        // Groups without room store no eager value either, so its last holder may be anywhere.
+        return !(fetch.search instanceof Search.Holder) && useSearch(fetch, new Search.Holder(fetch.content));
     }
 
     private boolean useSearch(ContentFetch fetch, Search search) {
