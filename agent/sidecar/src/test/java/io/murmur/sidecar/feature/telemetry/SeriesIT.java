@@ -183,7 +183,9 @@ class SeriesIT {
         try (LocalLedger ledger = new LocalLedger(folder, "ada")) {
             ledger.start("ada", Map.of("telemetry.prometheus", address));
             ledger.awaitLeaders();
-            ledger.at("ada", "ledger put cup tea").assertSuccess();
+            for (int i = 0; i < 32; i++) { // a shard has all its series only after a write
+                ledger.at("ada", "ledger put cup" + i + " tea").assertSuccess();
+            }
             ledger.at("ada", "put cup tea --ttl=1h").assertSuccess();
 
             URI shown = URI.create("http://" + address + "/metrics");

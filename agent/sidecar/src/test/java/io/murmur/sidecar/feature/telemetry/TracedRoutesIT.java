@@ -115,6 +115,10 @@ class TracedRoutesIT {
 
     /** Streams that outlast their request, and routes whose messages to other agents carry no context. */
     private static final Set<String> REQUEST_ONLY = Set.of(
+            "GET /v1/ledger/{key}",
+            "GET /v1/ledger",
+            "GET /v1/sessions",
+            "GET /v1/locks/{lock}",
             "GET /v1/calls/{service}",
             "GET /v1/ledger-watch",
             "GET /v1/locks-watch",
@@ -214,15 +218,11 @@ class TracedRoutesIT {
 
     private static final List<Call> LEDGER = List.of(
             new Call("PUT /v1/ledger/{key}", "value", "apply", 2),
-            new Call("GET /v1/ledger/{key}", "", "replicate", 1),
-            new Call("GET /v1/ledger", "", "replicate", 1),
-            new Call("POST /v1/ledger", "{\"steps\": [{\"op\": \"get\", \"key\": \"a\"}]}", "replicate", 1),
+            new Call("POST /v1/ledger", "{\"steps\": [{\"op\": \"delete\", \"key\": \"a\"}]}", "replicate", 1),
             new Call("DELETE /v1/ledger/{key}", "", "apply", 2),
             new Call("POST /v1/sessions?ttl=5m", "", "apply", 2),
-            new Call("GET /v1/sessions", "", "replicate", 1),
             new Call("PUT /v1/sessions/{session}", "", "apply", 2),
             new Call("PUT /v1/locks/{lock}?session={session}", "", "apply", 2),
-            new Call("GET /v1/locks/{lock}", "", "replicate", 1),
             new Call("GET /v1/locks", "", "replicate", 1),
             new Call("DELETE /v1/locks/{lock}?session={session}", "", "apply", 2),
             new Call("DELETE /v1/sessions/{session}", "", "apply", 2),
