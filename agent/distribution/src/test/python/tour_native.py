@@ -77,7 +77,7 @@ class TourTest(WorkspaceTest):
             self.processes[name] = self.start(name, "bash", "-c", f"exec {command}", env=self.env)
             write(Path(f"{name}.pid"), str(self.processes[name].pid))
         elif kind == "!":
-            self.assertEqual(0, stop(self.processes[command]))
+            self.assertEqual(int(code or 0), stop(self.processes[command]))
         else:
             until(lambda: self.shell(command, int(code or 0), pattern), 40 if kind == "~" else 0)
 
