@@ -15,6 +15,9 @@ import java.util.function.Supplier;
 /**
  * Serves batches of reads at a leader, without a log entry. One round of {@link LeadershipCheck} runs at a time, for
  * the batches that arrived before it began. Whatever it does not confirm goes through the log.
+ *
+ * <p>An earlier round would not exclude a leader that was elected, and acknowledged a write, before the batch arrived.
+ * A read leaves no entry, so a write whose outcome is unknown may still be applied after it.
  */
 final class BatchReader {
     private static final int QUEUE_BYTES_MAX = 8 << 20;

@@ -3,7 +3,12 @@ package io.murmur.ledger.node;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.raft.RaftConnections;
 
-/** Reopens this agent's connections when certificates change, so that none depends on a removed or revoked key. */
+/**
+ * Reopens this agent's connections when certificates change, so that none depends on a removed or revoked key.
+ *
+ * <p>It closes only outgoing connections. One that a revoked peer has opened stays open, and {@code RemovedKeyGuard}
+ * rejects its messages.
+ */
 final class KeyRotationWatcher {
     private final NodeContext node;
     private final RaftConnections raft;

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * <p>Only the first founder by name writes a charter, and only once. It needs a pledge from every other founder. A
  * founder pledges permanently to one member id, and so to one disk. No network partition can therefore produce a second
  * charter while any founder retains its disk.
+ *
+ * <p>If all founders lose their disks and see no other member, they found a new ledger. Agents without a list of
+ * founders never do.
  */
 final class LedgerFounding {
     private final NodeContext node;
@@ -98,6 +101,7 @@ final class LedgerFounding {
         if (node.file().charter().isPresent()) {
             return showCharter();
         }
+        // A sole founder recruits agents that were started without a layout, so their own sizes do not count.
         boolean isRecruit =
                 layout.founders().isEmpty() && request.layout().founders().size() == 1;
         if (!isRecruit && !request.layout().equals(layout)) {

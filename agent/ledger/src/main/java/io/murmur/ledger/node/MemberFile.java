@@ -78,6 +78,7 @@ final class MemberFile implements AutoCloseable {
         Promises found = Files.exists(file) ? FramedFiles.read(file, FORMAT).getFirst() : null;
         require(found != null || FramedFiles.list(shards, "").isEmpty(), "has shards, but no file \"member\"");
         if (found == null || !found.durable) {
+            // A non-durable member syncs nothing, so its files may lack votes and entries. It starts as a new member.
             FileUtils.deleteFully(shards);
             save(promises);
             return;
@@ -94,6 +95,7 @@ final class MemberFile implements AutoCloseable {
             LedgerPeer moved = new LedgerPeer(self().id(), settings.advertised());
             promises = new Promises(moved, true, found.pledged, found.charter, found.assignments);
         }
+        // An empty replica under the old id would vote without the entries that it has acknowledged.
         for (ReplicaAssignment assignment : assignments()) {
             require(Files.isDirectory(replicaDirectory(assignment.shard())), "has lost shard " + assignment.shard());
         }

@@ -124,6 +124,7 @@ final class ShardInspector {
         replies.putAll(queryAll(health(replies).members().stream()
                 .filter(member -> !replies.containsKey(member))
                 .toList()));
+        // The target stays fixed, or no follower of a busy shard would ever count as caught up.
         long index = health(replies).commitIndex();
         while (health(replies).hasLaggingMember(index) && System.nanoTime() - began < CATCH_UP_NANOS) {
             LockSupport.parkNanos(POLL_NANOS);

@@ -45,6 +45,7 @@ final class ShardMaintenance {
                 var _ = calls.mark(slot.shard(), context);
             }
             long now = replica.read(ShardState::nowMillis);
+            // The agent that drives a transaction may have died, and its keys would stay reserved for ever.
             open.stream()
                     .filter(each -> now - each.sinceMillis() > ABANDONED_MILLIS)
                     .forEach(this::resolve);

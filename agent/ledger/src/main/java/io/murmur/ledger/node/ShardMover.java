@@ -25,7 +25,16 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Moves the members of a shard led here towards the placement plan, one at a time. */
+/**
+ * Moves the members of a shard led here towards the placement plan, one at a time.
+ *
+ * <p>The leader commits an entry and invites the new member with its term and index ({@link ReplicaAssignment}). The
+ * new member catches up as a learner, joint consensus swaps it in, and the leader dismisses the old one. A leader that
+ * must leave transfers its leadership first. Leaders are not balanced.
+ *
+ * <p>If the leader fails before a member has learned of the swap, the shard may have to wait for that leader: Ratis
+ * grants no vote to a candidate that the voter does not know.
+ */
 final class ShardMover {
     private static final int FAILURES_MAX = 3;
 

@@ -15,6 +15,8 @@ import org.apache.ratis.util.FileUtils;
 /**
  * Checks a replica's directory before Ratis opens it, and reduces it to what is intact. If that is less than the
  * replica has acknowledged, its {@link ReplicaGuard} keeps it out of elections until a leader has resent the rest.
+ *
+ * <p>A running replica notices damage only in what it reads for a follower. Other damage waits for the next start.
  */
 final class CrashRepair {
 

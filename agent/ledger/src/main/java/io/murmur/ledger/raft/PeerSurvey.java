@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The replica's directory may be an old copy, mark included, which cannot be detected locally. So the replica
  * supports no candidate whose log is behind that of a reachable member. That member can win the election instead.
+ *
+ * <p>The replica does not vote until each member has responded or is unreachable, since any of them may have the longer
+ * log. If an old copy and lagging members form a majority while no such member responds, they elect a leader, and the
+ * writes that only the others had are lost.
  */
 final class PeerSurvey {
 

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Every acknowledgement raises the {@link ReplicaMark} before it is sent. A replica whose log ends below its mark
  * follows a leader as usual, but votes as if it still had the lost entries, and so not for itself. A method that cannot
  * write throws {@link UncheckedIOException} and fails the replica.
+ *
+ * <p>The mark rises only after the log is synced, or a torn write that nobody has seen would count as a loss.
  */
 final class ReplicaGuard implements Closeable {
     private static final long SYNC_NANOS = 5_000_000_000L;

@@ -151,6 +151,8 @@ public final class ShardReplica {
 
     /**
      * Takes a snapshot if the log has this many entries, or is larger than the last snapshot. The shard keeps running.
+     *
+     * <p>The threshold grows with the snapshot, so that a large shard is not rewritten for every few entries.
      */
     public void compact(int entries) throws IOException {
         synchronized (compacting) {

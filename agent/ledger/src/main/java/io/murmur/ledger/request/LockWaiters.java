@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * This agent's sessions that wait for locks. Those of one lock share a long poll, which wakes a waiter only when it may
  * get a permit. Waking is a hint: the waiter must still acquire the permit through the log.
+ *
+ * <p>If all waiters retried at each release, a handover would cost a command for each of them instead of one.
  */
 public final class LockWaiters {
 

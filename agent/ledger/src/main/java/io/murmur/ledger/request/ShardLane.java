@@ -29,6 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>A command that meets a reserved key is <em>parked</em>. It is resent after the next command that frees keys, or
  * after a pause in case another agent frees them.
+ *
+ * <p>No timer delays a batch: batches grow with the load. Only a write that is in doubt at its deadline fails with an
+ * unknown outcome. Callers rely on every other error to mean that nothing changed.
  */
 final class ShardLane {
     private static final int BATCH_COMMANDS_MAX = 1024;

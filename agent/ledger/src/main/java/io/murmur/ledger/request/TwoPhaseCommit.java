@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 /**
  * Drives one transaction through two-phase commit. This agent has no durable state: the lowest shard is the
  * coordinator, and logs the decision. Shards are prepared in ascending order, so transactions cannot deadlock.
+ *
+ * <p>A prepared shard reserves every key that its steps read or write until it knows the outcome, which makes
+ * transactions strictly serializable. Those keys are unavailable while the coordinator has no majority.
  */
 public final class TwoPhaseCommit {
     private static final Duration FINISH_TIME = Duration.ofSeconds(3);

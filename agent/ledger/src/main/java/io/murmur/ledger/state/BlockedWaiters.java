@@ -9,6 +9,8 @@ import java.util.Set;
  * The sessions that are too far back in a lock's queue to get a permit. A leader sends them as the value of the lock's
  * latest change. It names those that must wait, so that an empty value, as in the feed itself, makes all retry.
  *
+ * <p>A leader of 0.8 always sends an empty value.
+ *
  * @param position that of the change; the sessions are from a state at or after it
  */
 public record BlockedWaiters(long position, Set<Long> sessions) {

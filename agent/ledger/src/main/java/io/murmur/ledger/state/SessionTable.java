@@ -31,6 +31,7 @@ final class SessionTable {
         return session;
     }
 
+    /** A renewal is applied after it was sent, so its holder can count on a whole TTL from the time of sending. */
     LedgerSession renew(long id, long nowMillis) {
         LedgerSession session = get(id);
         put(new Timed(session, nowMillis + session.ttl().toMillis()));
