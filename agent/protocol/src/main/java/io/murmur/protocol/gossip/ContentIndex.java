@@ -197,6 +197,9 @@ public final class ContentIndex {
         scheduleReview();
     }
 
+    /**
+     * Returns whether every agent fetches a value as soon as it has the entry, so that the value survives its owner.
+     */
     public boolean isEager(Entry entry) {
         return entry.referenceBytes() <= gossip.settings().contentBytesMax();
     }

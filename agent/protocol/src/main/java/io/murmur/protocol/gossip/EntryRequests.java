@@ -25,7 +25,7 @@ final class EntryRequests {
 
     /**
      * Requests an entry, now or once there is room. Returns false if {@code peersMax} requests for it are pending, or
-     * if a limit is reached.
+     * if a limit is reached. Many peers offer an entry at once, and each request would bring a copy.
      */
     boolean request(Reply reply, long key, long version, int peersMax) {
         if (!local.limiter().hasBudget()

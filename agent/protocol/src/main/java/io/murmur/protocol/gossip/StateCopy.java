@@ -15,7 +15,10 @@ import java.util.Map;
  * most entries several times, and in an order in which they share no seals. {@link Repair} finds what the copy has missed.
  */
 final class StateCopy {
-    /** The requests in flight. Their responses fit in the default receive buffer. */
+    /**
+     * The requests in flight. Their responses fit in the default receive buffer. Each response releases one request, so
+     * entries arrive only as fast as the agent verifies them.
+     */
     private static final int WINDOW = 4;
 
     private static final long MILLI = 1_000_000L;

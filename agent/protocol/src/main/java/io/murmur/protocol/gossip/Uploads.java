@@ -120,6 +120,10 @@ public final class Uploads {
         return new ArrayList<>(members.stream().map(Member::address).toList());
     }
 
+    /**
+     * Handles a response. An agent of 0.8 ignores the upload, and answers only the empty request beside it. That counts
+     * as a refusal, or the write would wait for it in vain.
+     */
     void onResponse(HandoverMessage.Response response, Address from) {
         List<Answer> answers = response.answers();
         for (Upload upload : open.values()) {
