@@ -50,6 +50,7 @@ final class Mark {
         this.position = position;
         this.writtenNanos = local.nowNanos();
         this.dueNanos = writtenNanos + waitNanos;
+        // Most witnesses are of other groups, which can fall behind while the writer's own keeps up.
         List<Peer> remote = entry.scope() == Scope.SWARM ? links.remotePeers(1) : List.of();
         for (int draw = 0; draw < 4 * WITNESSES && awaited.size() < WITNESSES; draw++) {
             Peer peer = remote.isEmpty() || draw % WITNESSES == 1
@@ -73,6 +74,7 @@ final class Mark {
 
     /** Sends the next requests, at ever longer intervals. */
     void request(AgentContext local) {
+        // Dead agents and a partition would otherwise hold each mark until its timeout.
         if (requests++ > PINGS) {
             awaited.removeAll(unheard);
         }

@@ -27,7 +27,10 @@ public final class WriteWindow {
 
     private static final long WAIT_NANOS_MIN = 20 * MILLI;
 
-    /** A mark is released after this long at the latest, so that a writer never stops. */
+    /**
+     * A mark is released after this long at the latest, so that a writer never stops. If most agents never respond, it
+     * still gets the smallest window in each such period.
+     */
     private static final long TIMEOUT_NANOS = 2_000 * MILLI;
 
     private final AgentContext local;

@@ -35,6 +35,7 @@ final class RumourQueue {
 
     void add(Entry entry, @Nullable Entry expiryRecord, int hops) {
         Rumour rumour = new Rumour(entry, expiryRecord, hops);
+        // A flood of writes must not delay a revocation or a new key.
         Rumour before = Reserve.isUrgent(entry) ? lastUrgent() : tail;
         if (before == null) {
             rumour.next = head;
