@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the watermarks of peers: at once, or through a {@link Rejoin} if the agent is stale. */
 public final class Deletions implements DeletionPolicy {
-    /** How late a deletion may reach the peers that an agent is in sync with. */
+    /**
+     * How late a deletion may reach the peers that an agent is in sync with. An agent that was in sync this long after
+     * a deletion has seen its tombstone. Any other receives the tombstone, or meets a watermark above it and is stale,
+     * so no deletion is undone.
+     */
     static final long DETECTION_MILLIS = 30_000;
 
     private final Gossip gossip;

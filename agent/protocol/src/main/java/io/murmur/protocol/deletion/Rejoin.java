@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Until then the state keeps its values and a lower watermark, so readers miss nothing, and a crash or a timeout only
  * repeats the rejoin. An incomplete agent has no readers, and may need the room of the withheld values for a match, so
  * its rejoin ends once peers confirm no more of them.
+ *
+ * <p>The agent cannot tell a deleted value from one that the swarm never received. It therefore neither spreads nor
+ * destroys the values that stay withheld: the host saves them for the operator.
  */
 final class Rejoin implements Supplier<State> {
     /** How long the agent looks for a history that continues its own. Peers that began as a new swarm have none. */

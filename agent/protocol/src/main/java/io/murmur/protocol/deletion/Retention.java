@@ -98,7 +98,10 @@ final class Retention {
         return state.size() - state.tombstones();
     }
 
-    /** Returns whether a correct clock could have produced a watermark. */
+    /**
+     * Returns whether a correct clock could have produced a watermark. A liar can thus shorten the horizon only to the
+     * minimum age of a tombstone.
+     */
     boolean isPlausible(long watermark) {
         GossipSettings settings = gossip.settings();
         long latestNanos = local.wallNanos() + settings.driftNanosMax() - settings.tombstoneNanosMin();

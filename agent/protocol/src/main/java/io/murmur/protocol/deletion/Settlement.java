@@ -89,7 +89,10 @@ final class Settlement {
         return Math.min(gossip.settings().tombstoneNanosMin(), DELIVERY_NANOS);
     }
 
-    /** Returns the time up to which no lasting member lacks a tombstone, unless it is forgotten or has left. */
+    /**
+     * Returns the time up to which no lasting member lacks a tombstone, unless it is forgotten or has left. One that
+     * has left is not awaited: if it returns, it is stale, and rejoins.
+     */
     long deliveredMillis() {
         return Math.max(deliveredMillis, forgottenMillis() - deliveryNanos() / NANOS_PER_MILLI);
     }
