@@ -18,7 +18,10 @@ final class KeyExpiry implements Trie.Leaf {
     private final Hash position;
     private final Fields fields;
     private final boolean expired;
-    /** The expiry of the version still stored, if this record arrived before its own entry; otherwise null. */
+    /**
+     * The expiry of the version still stored, if this record arrived before its own entry; otherwise null. Without it
+     * that version would become permanent. It is only in memory, and is lost at a restart.
+     */
     private final @Nullable KeyExpiry earlier;
 
     private final Hash key;
@@ -121,7 +124,11 @@ final class KeyExpiry implements Trie.Leaf {
         return expired;
     }
 
-    /** Returns whether the record's tombstone is never applied. Nor is the key's, unless it is erasable. */
+    /**
+     * Returns whether the record's tombstone is never applied. Nor is the key's, unless it is erasable. Their later
+     * version could supersede another write. The record that stays also hides the entry at an agent that returns with
+     * it.
+     */
     boolean deletesLate() {
         return fields.deletion() != 0;
     }
