@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides where an agent gets a large value. Within a group, it asks the owner and other members in turn.
  *
- * <p>For a swarm-scoped value in a tree, the members of a group form a distribution tree. Its root is the owner, or else the group's gateway,
- * which asks its <i>upstream</i> agent: the one that passed the entry on. That agent asks its own upstream agent, and
- * so on to the owner. Every request goes towards a root, or to an agent that had the entry earlier, so agents do not
- * wait for each other in a cycle. No agent serves more than it passed the entry to, plus {@value #CHILDREN} members.
+ * <p>For a swarm-scoped value in a tree, the members of a group form a distribution tree. Its root is the owner, or
+ * else the group's gateway, which asks its <i>upstream</i> agent: the one that passed the entry on. That agent asks its
+ * own upstream agent, and so on to the owner. Every request goes towards a root, or to an agent that had the entry
+ * earlier, so agents do not wait for each other in a cycle. No agent serves more than it passed the entry to, plus
+ * {@value #CHILDREN} members. A value thus enters each group about once, whatever the size of the swarm.
  */
 final class ContentRoutes {
     /** The maximum number of failovers without progress. */

@@ -155,6 +155,7 @@ final class OwnerMonitor {
 
     /** One notice covers a group or unit if no probed owner responded, and none has named it in another place. */
     private void conclude(long id, Inquiry inquiry, List<Presence> unlisted) {
+        // A notice for the whole group would also hide the keys of owners that have only moved, until they refute it.
         boolean all = !inquiry.answered
                 && unlisted.size() > SAMPLE_MAX
                 && unlisted.containsAll(inquiry.silent)

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerSampler {
     private static final long SECOND = 1_000_000_000L;
+    /**
+     * How long an agent stays in a pool. A dead one can be drawn for twice as long, because members copy the sampler's.
+     */
     private static final long LIFETIME_NANOS = 15 * SECOND;
     private static final int POOL_MAX = 1_024;
     private static final int PENDING_MAX = 64;
@@ -198,7 +201,10 @@ final class PeerSampler {
         return List.copyOf(picked);
     }
 
-    /** Returns a random node of a group or unit, and its leader only if there is no other. */
+    /**
+     * Returns a random node of a group or unit, and its leader only if there is no other. The descents of all groups
+     * would otherwise add to the leaders' load.
+     */
     private static Optional<Contact> follower(AgentContext local, Descriptor unit) {
         List<Contact> nodes = unit.nodes();
         return nodes.size() <= 1
