@@ -98,6 +98,7 @@ public final class ValueWriter {
                 return new ChangeOutcome.Rejected(WriteRejection.VALUE_SIZE); // however few tags this write lists
             }
             int listed = Math.min(seen.size(), Part.SUPERSEDED_MAX);
+            // A tag is never reused, so the tombstone of an earlier write cannot delete this one.
             Bytes key = Part.key(kind, name, put.element(), local.nonce());
             drafts.add(draft(key, Part.encode(seen.subList(0, listed), put.value())));
             drafts.addAll(deletions(kind, name, put.element(), seen.subList(listed, seen.size())));
@@ -105,6 +106,10 @@ public final class ValueWriter {
         return drafts.isEmpty() ? new ChangeOutcome.Written(List.of()) : write(drafts);
     }
 
+    /**
+     * Also deletes the listed parts that have yet to arrive, which would bring the element back. The clock has observed
+     * a newer part, so these tombstones win.
+     */
     private ChangeOutcome remove(ValueChange.Remove remove) {
         List<Long> seen = undeletedTags(remove.kind(), remove.name(), remove.element());
         return seen.isEmpty()
@@ -131,7 +136,7 @@ public final class ValueWriter {
         State state = local.state();
         for (Part part : held) {
             if (part.entry().version() <= state.watermark()) {
-                continue; // what it lists is older still, so it can no longer arrive
+                continue; // what it lists is older still, and arrives only after a partition beyond the horizon
             }
             for (long tag : part.superseded()) {
                 if (!tags.contains(tag) && !hasEntry(Part.key(kind, name, element, tag))) {

@@ -34,7 +34,10 @@ public record Part(ValueKind kind, String name, Bytes element, Entry entry) {
     /** The maximum length of an entry's value before the value of a map's field, in bytes. */
     public static final int HEADER_BYTES_MAX = 1 + SUPERSEDED_MAX * Long.BYTES;
 
-    /** Decodes an entry. Returns null unless it is a live and well-formed part. */
+    /**
+     * Decodes an entry. Returns null unless it is a live and well-formed part. Other entries with the marker are still
+     * replicated, so that a later release can add a kind.
+     */
     public static @Nullable Part read(Entry entry) {
         Part part = entry.kind() == Kind.INLINE ? readKey(entry) : null;
         return part != null && part.hasValidValue() ? part : null;
