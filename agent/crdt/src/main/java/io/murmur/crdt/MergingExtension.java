@@ -73,6 +73,11 @@ public abstract class MergingExtension implements Extension {
         return merging != null && PartKey.isPart(entry);
     }
 
+    /**
+     * Returns whether one entry of a part came after another, whatever their versions. The repair of versions after a
+     * wrong clock can reorder them, which would lose additions or an extension, or undo a removal. A counter's
+     * tombstone has no number of additions, so only versions order it.
+     */
     @Override
     public final boolean outranks(Entry one, Entry other) {
         if (one.isTombstone()) { // a tag is written once, so its deletion came later

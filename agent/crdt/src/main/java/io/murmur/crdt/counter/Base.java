@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  * The key holds everything, so agents that fold the same shares write the same key, and no base overwrites another.
  *
+ * <p>A base does not list its shares, because the list would grow with every writer. A share that first arrives after a
+ * base has passed its period is therefore lost.
+ *
  * @param horizonMillis in Unix milliseconds
  */
 record Base(long horizonMillis, Total total) implements Comparable<Base> {

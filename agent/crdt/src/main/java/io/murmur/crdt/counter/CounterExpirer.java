@@ -12,7 +12,8 @@ import java.util.Map;
 
 /**
  * Deletes expired counters, at the agent that acts for the swarm. Agents refuse additions while they have a deadline
- * that has passed. It therefore goes last, once the other deletions have spread, and no addition races with them.
+ * that has passed. It therefore goes last, once the other deletions have spread, and no addition races with them. The
+ * agent that set the deadline need not be there.
  */
 public final class CounterExpirer {
     /** For one gossip round. Those of a quiet swarm are seconds apart. */
@@ -45,6 +46,7 @@ public final class CounterExpirer {
         int left = BATCH_MAX;
         for (String name : parts.names(ValueKind.COUNTER, null, Integer.MAX_VALUE)) {
             long deadline = Deadline.millis(parts, name);
+            // Until then, an extension may still be on its way.
             if (deadline == 0 || deadline > spreadMillis) {
                 continue;
             }

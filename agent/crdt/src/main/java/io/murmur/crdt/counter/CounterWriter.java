@@ -177,6 +177,10 @@ public final class CounterWriter {
                         >= SHARES_MAX;
     }
 
+    /**
+     * Returns whether an addition may be acknowledged from memory. Its later write cannot be rejected, and bypasses
+     * back-pressure, so a busy or leaving agent must reject the addition now.
+     */
     private boolean mayCoalesce(Agent agent, String name, OwnShare own) {
         int lane = Lane.of(own.share().key(name), 1);
         boolean accepts = agent.ready(local.nowNanos(), lane)
