@@ -59,6 +59,7 @@ final class HandoverResponder {
         send(new Response(upload.number(), Arrays.asList(answer)), reply, save);
     }
 
+    /** Holds back a response with a stored item until it is saved. A crash could otherwise lose a confirmed copy. */
     private void send(Response response, Reply reply, LongSupplier save) {
         long token = response.answers().contains(Answer.STORED) ? save.getAsLong() : 0;
         if (token == 0) {
