@@ -199,7 +199,10 @@ final class Resolver {
         return nearest;
     }
 
-    /** Returns what the leader above has published, or null while it is worth waiting for. */
+    /**
+     * Returns what the leader above has published, or null while it is worth waiting for. A stale list has no time
+     * limit, because an agent cannot tell a partition from the death of all others.
+     */
     private static @Nullable Listing fromAbove(Subscription above) {
         Snapshot snapshot = above.snapshot();
         if (snapshot == null) {

@@ -185,7 +185,10 @@ public final class ServiceIndex {
                 : resolvers.computeIfAbsent(service, _ -> new Resolver(context, names, service, from));
     }
 
-    /** A member may add a quarter of the services, and the leader of a child, which stands for many, three quarters. */
+    /**
+     * A member may add a quarter of the services, and the leader of a child, which stands for many, three quarters. One
+     * subscriber thus cannot take the room of all others.
+     */
     private boolean isWithinShare(Topic topic, long from) {
         int max = topic.level() == 0 ? SERVICES_MAX / 4 : SERVICES_MAX / 4 * 3;
         return topic.kind() != Topic.Kind.NEAREST
