@@ -11,7 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Sends an agent's reports to its leader, and keeps its own counts until they are exported. */
+/**
+ * Sends an agent's reports to its leader, and keeps its own counts until they are exported. Members keep theirs too, so
+ * a leader's crash loses no other agent's counts.
+ */
 final class Outbox {
     /** The number of flushes without a receipt after which a report's counts return to the backlog. */
     static final int TIMEOUT_FLUSHES = 5;

@@ -107,6 +107,7 @@ public final class Rollup {
             if (last) { // the agent can no longer send once it knows the outcome
                 settle(nowNanos, !failing);
             }
+            // Without a receipt, the agent would never learn that its leader takes metrics again.
             if (leader != null && !chosen) {
                 outbox.send(leader, Backlog.Batch.empty(), new Figures(), List.of());
             }
