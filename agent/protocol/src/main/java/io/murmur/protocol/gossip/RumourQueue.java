@@ -35,7 +35,7 @@ final class RumourQueue {
 
     void add(Entry entry, @Nullable Entry expiryRecord, int hops) {
         Rumour rumour = new Rumour(entry, expiryRecord, hops);
-        // A flood of writes must not delay a revocation or a new key.
+        // A flood of writes must not delay a revocation or a new swarm key.
         Rumour before = Reserve.isUrgent(entry) ? lastUrgent() : tail;
         if (before == null) {
             rumour.next = head;
