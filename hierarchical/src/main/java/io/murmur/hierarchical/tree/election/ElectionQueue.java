@@ -30,6 +30,7 @@ final class ElectionQueue {
     private long timerToken;
 
     private record Pending(long to, ElectionMessage message) {
+        /** Excludes a transfer, which the leader's own change of role would withdraw before it is sent. */
         boolean isRequestFrom(long member) {
             return message instanceof ElectionMessage.Relayable circular
                     && circular.origin() == member

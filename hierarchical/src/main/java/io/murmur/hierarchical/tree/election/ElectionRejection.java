@@ -24,7 +24,7 @@ public enum ElectionRejection {
     ABSTAINS,
     /** The term has another leader. */
     SECOND_LEADER,
-    /** The requested lease is longer than the configured one. */
+    /** The requested lease is longer than twice the configured one, so a restart would not wait for it. */
     LEASE_TOO_LONG,
     /** The heartbeat's configuration excludes its leader or its relay. */
     LEADER_OUTSIDE,

@@ -17,7 +17,10 @@ final class GrantedLease {
         untilNanos = endNanos;
     }
 
-    /** Grants a lease, without shortening one that the same member holds. */
+    /**
+     * Grants a lease, without shortening one that the same member holds. The leader counts an acknowledgement for the
+     * earlier rounds too, and would otherwise act beyond the lease.
+     */
     void extend(long to, long endNanos) {
         grant(to, to == holder ? Math.max(untilNanos, endNanos) : endNanos);
     }

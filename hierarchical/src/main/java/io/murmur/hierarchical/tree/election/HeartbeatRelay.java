@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Relays one heartbeat: forwards it to a slice and aggregates the acknowledgements into one message for the leader.
  * Responds when all have arrived or on timeout. Late acknowledgements are sent together with the earlier ones.
+ *
+ * <p>A member's lease starts when the heartbeat arrives, but the leader counts from the start of the round. A relay's
+ * delay, or a lost acknowledgement, therefore only makes the leader underestimate its leases.
  */
 final class HeartbeatRelay {
     private final ElectionContext context;

@@ -122,7 +122,10 @@ final class VoteCollector {
         }
     }
 
-    /** Retries, or gives up. */
+    /**
+     * Retries, or gives up. A guarded member then adopts a higher term only if two members reported one, or the
+     * previous campaign failed too, because a single denial may be a lie.
+     */
     void fire() {
         boolean awaits = context.nowNanos < orderedNanos + context.settings.leaseNanos() + context.host.patienceNanos();
         if (awaits || attempts < (granted.size() > grantedBefore ? ATTEMPTS_MAX : ATTEMPTS_MIN)) {

@@ -116,6 +116,10 @@ record Voter(ElectionContext context) {
                 : checkEligible(request.origin());
     }
 
+    /**
+     * Returns why a vote is denied, or null. A candidate with an older stamp may not know the current voters, and could
+     * win with a quorum that misses theirs.
+     */
     private @Nullable ElectionRejection validate(ElectionMessage.Vote request) {
         boolean currentTerm = request.term() == context.term();
         long leader = context.followed.leader();

@@ -30,6 +30,12 @@
  *     the last committed voters need not wait, because it adds no new quorum ({@code FullDiskScenarioTest}).
  * </ol>
  *
+ * <p><b>Why a step cannot elect a second leader.</b> The quorums of consecutive configurations share a member, because
+ * their sizes add up to more than the union of both. Before a step, a quorum has the previous one, stamped with the
+ * leader's term, and denies candidates with older stamps. A candidate that can win therefore has the leader's
+ * configuration or the one before, and its quorum intersects both the leader's voters and its leases. A member that has
+ * lost its hard state may have acknowledged a stamp, but it never votes, so it cannot be the shared member.
+ *
  * <p><b>Assumptions.</b> Founders share one configuration, hosts persist the hard state or report its loss, and clock
  * rates stay within the configured drift. {@code ElectionGuard} protects a live leader from liars, but the election is
  * not Byzantine fault-tolerant.

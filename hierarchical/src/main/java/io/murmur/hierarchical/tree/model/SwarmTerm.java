@@ -36,8 +36,9 @@ public record SwarmTerm(long group, long value) {
     }
 
     /**
-     * Returns whether elections can have reached both parts of a term by a Unix time. The limit grows with the time,
-     * so a member that jumps to it, however often, leaves room for the next election.
+     * Returns whether elections can have reached both parts of a term by a Unix time. The limit grows with the time, so
+     * a member that jumps to it, however often, leaves room for the next election. It needs no state, so a member that
+     * was away accepts any honest term.
      *
      * @param ofLeader whether a leader claims the term; the limit for other members is half as high
      */
