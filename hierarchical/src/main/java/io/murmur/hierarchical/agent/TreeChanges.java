@@ -162,7 +162,10 @@ final class TreeChanges {
         return orders != null && orders.redirect(group, sender, reply);
     }
 
-    /** Returns whether this agent has already left the dissolved group, which makes an order for it a duplicate. */
+    /**
+     * Returns whether this agent has already left the dissolved group, which makes an order for it a duplicate. Many
+     * members forward each order, so a duplicate is not reported as a rejection.
+     */
     private boolean hasLeftDissolved(long group) {
         return orders != null && orders.isDissolved(group) && groups.of(group) == null;
     }

@@ -170,7 +170,9 @@ final class TreeProtocol {
                 && (!hasExtension || (sender.status() == Status.DEAD && datagram.contains(DatagramLayout.PING)))) {
             reply.add(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));
             if (sender.status() == Status.DEAD) {
-                reply.add(new Message.Update(sender, 0)); // for it to refute
+                // The sender refutes this. The claim that it has left then has a lower incarnation than the sender, and
+                // cannot override a later report of its death.
+                reply.add(new Message.Update(sender, 0));
             }
         }
     }

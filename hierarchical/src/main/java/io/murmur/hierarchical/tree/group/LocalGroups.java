@@ -358,7 +358,8 @@ public final class LocalGroups extends TreeKnowledge {
 
     /**
      * Retires from the units at {@code level} and above. The agent keeps voting until a configuration excludes it; in a
-     * unit of two, the other member could not form a quorum alone.
+     * unit of two, the other member could not form a quorum alone. Nor could any unit survive a change of all its
+     * groups' leaders at once.
      */
     public void retire(int level) {
         for (int at = level; at < memberships.length; at++) {

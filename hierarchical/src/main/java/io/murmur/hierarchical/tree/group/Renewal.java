@@ -27,7 +27,10 @@ public final class Renewal {
         return stored.stamp().number() > 0 && stored.members().size() == (stored.contains(self) ? 1 : 0);
     }
 
-    /** Adds the former peers to an only voter, or leaves no voter. The stamp stays, to deny outdated candidates. */
+    /**
+     * Adds the former peers to an only voter, or leaves no voter. The stamp stays, to deny outdated candidates. After
+     * an orderly shutdown of a group, the peers that restart can so elect the last agent to stop, and keep their group.
+     */
     static HardState withoutOwnQuorum(HardState stored, AgentContext local, int level) {
         LongStream peers =
                 AwaitedMembers.list(local).stream().mapToLong(Member::id).limit(level == 0 ? PEERS_MAX : 0);

@@ -147,7 +147,10 @@ public final class GroupMoves {
         finder().start(contacts, former);
     }
 
-    /** Returns whether this agent has searched for so long that no other group may exist. */
+    /**
+     * Returns whether this agent has searched for so long that no other group may exist. The one that it was ordered to
+     * merge into may be gone, so it must be able to found its own.
+     */
     public boolean searchesInVain() {
         return local.lifecycle() == Lifecycle.JOINING
                 && local.nowNanos() - soughtNanos >= settings.formation().refoundNanos();
@@ -160,7 +163,10 @@ public final class GroupMoves {
         seek(nodes);
     }
 
-    /** Returns whether a group has just been merged. Its members respond for it until they receive the order. */
+    /**
+     * Returns whether a group has just been merged. Its members offer it until they receive the order, and this agent
+     * would otherwise enter it again.
+     */
     public boolean isDissolving(long group) {
         return group == merged
                 && local.nowNanos() - mergedNanos < settings.formation().transitNanos();

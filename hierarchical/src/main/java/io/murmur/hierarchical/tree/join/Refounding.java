@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides whether a leaderless group has lost its quorum, and who replaces it if no other group responds. The successor
- * has another id, and begins another generation, so no lease of the old group is shortened.
+ * Decides whether a leaderless group has lost its quorum, and who replaces it if no other group responds. A majority
+ * that crashed looks like one behind a partition, so the old group may still have a leader. The successor therefore has
+ * another id, and begins another generation, so no lease of the old group is shortened.
  */
 final class Refounding {
     /** The report intervals for which the first member searches before it founds a group, and each further one waits. */
@@ -103,6 +104,7 @@ final class Refounding {
                 && 2 * (heard.size() + 1) <= group.election().configuration().quorum();
     }
 
+    /** Returns whether the fault is probably this member's own, so that founding a group would divide a working one. */
     private boolean seemsCutOff() {
         int voters = group.election().configuration().members().size();
         return (local.patienceNanos() > 0 || heard.isEmpty())

@@ -119,7 +119,10 @@ public final class Startup {
         requestGroup(group, reply);
     }
 
-    /** Handles any other tree message while this agent has no group. It may be from a former peer, while no seed runs. */
+    /**
+     * Handles any other tree message while this agent has no group. An agent that crashed before it saved its group
+     * knows only its seeds, which may be down, so it asks to join the sender, which may be a former peer.
+     */
     public void onTreeMessage(long group, Reply reply) {
         if (!isWaiting()) {
             requestGroup(group, reply);

@@ -119,6 +119,7 @@ public final class LeaderDuties {
         }
     }
 
+    /** Splits or merges. A unit counts only the groups that have just reported, because the others may have moved. */
     private void reshape(LocalGroup membership) {
         int level = membership.level();
         int size = level == 0 ? groups.countedSize() : summaries.countReporting(level);
@@ -168,7 +169,10 @@ public final class LeaderDuties {
                 .ifPresent(other -> merge(membership, smallest.group(), other.group()));
     }
 
-    /** A group is briefly too small while its members restart, and a merge would mix its entries with another group's. */
+    /**
+     * A group is briefly too small while its members restart, and a merge would mix its entries with another group's.
+     * The unit has one timer, so a second small group is merged without a further wait.
+     */
     private boolean staysUndersized(int level) {
         if (undersizedNanos[level] == 0) {
             undersizedNanos[level] = local.nowNanos();

@@ -118,7 +118,10 @@ public final class ReshapeOrders {
         return order.side().holds(members.location(order.level()));
     }
 
-    /** Enters the new group. Only the listed founders start as voters. */
+    /**
+     * Enters the new group. Only the listed founders start as voters. The order is also the initial leader's vote
+     * request, so a half has a leader two messages after the order has reached a quorum.
+     */
     private void apply(TreeMessage.Split order) {
         int level = order.level();
         long founded = order.half().group();

@@ -176,6 +176,7 @@ public final class SenderChecks {
         return membership == null || membership.level() != level ? null : membership;
     }
 
+    /** Rejects a sender that is no known member. If it is only new, another member will forward the same order. */
     private TreeEvent.@Nullable Reason validate(@Nullable LocalGroup membership, long from) {
         if (membership == null) {
             return TreeEvent.Reason.FOREIGN_GROUP;

@@ -85,7 +85,10 @@ public final class SeedHints {
         }
     }
 
-    /** A leader without the parent's directory knows only the former leaders, which may all have failed together. */
+    /**
+     * A leader without the parent's directory knows only the former leaders, which may all have failed together. This
+     * cannot reunite different units, because a unit's nodes are all group leaders.
+     */
     private static void hintNeighbour(AgentContext local, Directory parent, Descriptor own, Contact leader) {
         Descriptor other = parent.at(local.random().nextInt(parent.size()));
         if (other.group() != own.group() && !other.nodes().isEmpty()) {
