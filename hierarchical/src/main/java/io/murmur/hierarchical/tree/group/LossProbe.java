@@ -93,6 +93,7 @@ final class LossProbe {
         local.send(agent.address(), request);
     }
 
+    /** Handles a response. An agent that names no leader is still cut off, so the probe waits for it. */
     void onResponse(long from, Address address, boolean reachesTop) {
         if (!reachesTop) {
             arriving |= unconfirmed.stream().anyMatch(agent -> agent.id() == from);

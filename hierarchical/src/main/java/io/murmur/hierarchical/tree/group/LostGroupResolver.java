@@ -118,7 +118,11 @@ final class LostGroupResolver {
                 && (ended || former == null || !mayRun(former, loss));
     }
 
-    /** The side of a partition that kept the top cannot tell it from a mass failure, which must not stay partial. */
+    /**
+     * Returns whether the dead voters could still be running the group behind a partition, so that it is not found. The
+     * side that kept the top cannot tell a partition from a mass failure, which must not leave answers partial. For a
+     * silent group, a quorum of dead voters is therefore not enough.
+     */
     private boolean mayRun(FormerGroup group, Loss loss) {
         long away = deadVoters(group).count();
         return away > 0

@@ -71,7 +71,10 @@ final class GroupLeaves {
                                 child == own || groups.absences().losses().isGone(child));
     }
 
-    /** After a restart the roster may be incomplete, so every voter must be in it. */
+    /**
+     * Returns whether all other members have left. A dead one may return, so its group must count as lost instead.
+     * After a restart the roster may be incomplete, so every voter must be in it.
+     */
     private boolean isLastMember() {
         LocalGroup own = groups.at(0);
         Ids voters = own == null ? Ids.NONE : own.election().configuration().members();

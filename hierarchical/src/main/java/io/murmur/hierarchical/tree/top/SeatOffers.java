@@ -69,7 +69,10 @@ final class SeatOffers {
         publish(membership);
     }
 
-    /** Returns the holders, then the nodes of this agent's own groups from the highest, then those of the others. */
+    /**
+     * Returns the holders, then the nodes of this agent's own groups from the highest, then those of the others. With
+     * the seat in the leader's own group, a unit of two survives the loss of the whole other group.
+     */
     private List<Contact> candidates(int level) {
         KnownTree tree = groups.tree();
         Directory directory = tree.directory(level);
