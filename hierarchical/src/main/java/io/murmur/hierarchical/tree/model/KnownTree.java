@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent's partial view of the tree, apart from its roster.
+ * One agent's partial view of the tree, apart from its roster. Its size is bounded per level, whatever the size of the
+ * swarm.
  *
  * @param chain the agent's group and its ancestor units, by level
  * @param directories the directories of levels 1, 2 and so on, as far up as the agent knows them

@@ -104,7 +104,8 @@ public final class Reports {
     }
 
     /**
-     * Returns whether every agent is reachable. The top leader decides this, and responses to reports carry it down.
+     * Returns whether every agent is reachable. The top leader decides this, and responses to reports carry it down. An
+     * agent that is cut off would not learn that it has changed.
      */
     public boolean isWhole() {
         return whole && reach >= groups.tree().top();

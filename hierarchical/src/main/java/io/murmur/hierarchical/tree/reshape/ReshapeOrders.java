@@ -171,6 +171,7 @@ public final class ReshapeOrders {
         return peers;
     }
 
+    /** Returns one half's directory. Both halves retain the absent groups, which have no location to divide them by. */
     private static Directory half(Directory directory, TreeMessage.Split order) {
         List<Descriptor> groups = new ArrayList<>();
         for (int i = 0; i < directory.size(); i++) {
