@@ -190,7 +190,10 @@ final class Multicast {
         }
     }
 
-    /** Handles a job. The datagram's entries have already been applied. */
+    /**
+     * Handles a job. The datagram's entries have already been applied. The job runs only for those that this agent
+     * holds as the current version, so that nothing unverified is relayed.
+     */
     void receive(SpreadMessage.Carry carry, DatagramReader datagram, Reply reply) {
         queue().acknowledge(new SpreadMessage.CarryAck(carry.number()), reply);
         int entries = 0;
@@ -437,7 +440,11 @@ final class Multicast {
         members(load, job, local.roster().withoutDeparted());
     }
 
-    /** Positions count live members, because agents that joined at different times know different departed ones. */
+    /**
+     * Positions count live members, because agents that joined at different times know different departed ones.
+     * Announcements reach the members that are missed where rosters still differ, or on the last hop, which carries no
+     * job and is not acknowledged.
+     */
     private void members(Load load, Job job, Roster roster) {
         Descriptor group = tree.get().top() > 0 ? tree.get().unit(0) : null;
         int children = queue().isBehind() ? OVERLOAD_FANOUT : settings.fanout();

@@ -218,6 +218,7 @@ final class MulticastQueue {
         }
     }
 
+    /** Sends one attempt. A job's number is unpredictable, so that no other agent can stop its retransmission. */
     private void send(OutgoingBatch batch, long now) {
         Contact to = batch.target.at(batch.attempts);
         DatagramWriter datagram = local.open(to.address());

@@ -9,7 +9,8 @@ import io.murmur.protocol.wire.CreationContext;
 
 /**
  * The groups to which the context of a traced entry travels. The trace id picks a few children of each unit, so all
- * relays pick the same without a message. In a small swarm it picks all.
+ * relays pick the same without a message. In a small swarm it picks all. Relays whose views differ only make a trace a
+ * little smaller or larger.
  *
  * @param members the size of this agent's group, which stands for that of the others
  */
