@@ -180,7 +180,10 @@ final class Call {
         partCount = 0;
     }
 
-    /** Handles a response. Returns false if it is not for this call. */
+    /**
+     * Handles a response. Returns false if it is not for this call. Only an agent that was asked has the unpredictable
+     * number, so no other can forge an answer.
+     */
     boolean receive(GatherMessage response, long from) {
         Contact sender = response.number() == number ? asked(from) : null;
         if (sender == null || (worker != null && worker.id() != from)) {

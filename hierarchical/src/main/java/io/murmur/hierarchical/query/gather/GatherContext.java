@@ -43,7 +43,10 @@ public record GatherContext(
                 groups.tree().chain());
     }
 
-    /** Returns what the agent knows to be wrong with its list of the members, or groups, at a level. */
+    /**
+     * Returns what the agent knows to be wrong with its list of the members, or groups, at a level. An answer must not
+     * pass for complete while an agent may be in no roster, or a group in no directory or in two.
+     */
     public Coverage gaps(int level) {
         LocalGroup membership = groups.at(level);
         boolean young = membership != null

@@ -145,6 +145,7 @@ final class ServedRequest {
         return !requester.polled;
     }
 
+    /** Sends the parts that a requester lacks, within its quota, so that it cannot use up the send limit. */
     private boolean sendParts(Requester requester, Bytes encoded) {
         int count = Math.ceilDiv(encoded.length(), GatherMessage.PART_BYTES);
         for (int index = 0; index < count; index++) {

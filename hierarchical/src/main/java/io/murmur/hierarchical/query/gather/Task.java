@@ -234,6 +234,10 @@ final class Task<A> {
         return false;
     }
 
+    /**
+     * Adds a response. One that claims more than its share can hold counts as missing, or a liar could inflate the
+     * totals. Its rows cannot be checked.
+     */
     private void merge(Call call, Bytes encoded, long from) {
         Map.Entry<Coverage, A> decoded =
                 GatherCodec.decode(encoded, in -> Map.entry(Coverage.read(in), query.read(in)));
