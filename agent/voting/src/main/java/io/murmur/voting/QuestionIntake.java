@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * Turns question entries into open questions. A question is <i>deferred</i> while it may have a result before the
  * agent's horizon, or while its author's quota is exhausted. A deferred question is hidden, and costs one small record
  * in addition to its entry.
+ *
+ * <p>A question's entry may outlive its result, so opening every entry could give it a second one. A question opens
+ * only if its origin is after the horizon ({@link Chain#isAfter}), or {@link OpenLists} confirm it. One that reaches
+ * the voters after their horizons have passed it gets no result. An agent with a lower horizon may have opened it, and
+ * hides it when it is late.
  */
 final class QuestionIntake {
 

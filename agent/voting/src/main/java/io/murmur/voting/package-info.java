@@ -20,6 +20,10 @@
  * reaches the {@code ChainFollower} through {@code Decisions} and {@code CertificateIntake}.
  *
  * <p>Read the packages in this order: {@code agreement}, {@code epoch}, {@code proof}, {@code chain}, {@code voter}.
+ *
+ * <p>In CometBFT's terms, a voter is a validator, a result a transaction, and a certificate a block with its commit. A
+ * <i>vote</i> is a prevote or precommit. A <i>ballot</i> is a voter's signed answer to a question, and an input to
+ * consensus.
  */
 @NullMarked
 package io.murmur.voting;

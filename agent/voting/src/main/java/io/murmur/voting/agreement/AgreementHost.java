@@ -15,7 +15,12 @@ public interface AgreementHost {
      */
     boolean isWellFormed(Block block);
 
-    /** Evaluates a well-formed block against this voter's current knowledge when it is first proposed. */
+    /**
+     * Evaluates a well-formed block against this voter's current knowledge when it is first proposed.
+     *
+     * <p>Honest voters may disagree on this, and it changes with time. So a proposal with a valid round is not
+     * evaluated: its quorum of prevotes stands in, or voters could reject the block that others are locked on for ever.
+     */
     Judgement evaluate(Block block);
 
     /** Signs a message with this voter's key. */

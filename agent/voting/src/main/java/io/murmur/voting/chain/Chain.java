@@ -327,6 +327,7 @@ public final class Chain {
         if (origin.height() >= position.height() && isAnchored(origin)) {
             return true;
         }
+        // The time serves an author that was behind. The margin is needed because a voter's clock may lag the author's.
         return origin.millis() >= first.millis()
                 && (position.height() == 0 || origin.millis() > position.millis() + settings.clockSkewMillis());
     }

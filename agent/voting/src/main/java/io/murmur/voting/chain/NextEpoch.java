@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Proposes and validates the next epoch: a new voter set if the authority has signed one, and otherwise new weights
  * derived from the chain.
+ *
+ * <p>Only a revocation made after the naming bars a voter, so the authority can reinstate one by naming it again.
  */
 public final class NextEpoch {
     private final Chain chain;

@@ -38,6 +38,7 @@ public record QuestionEntry(AskedQuestion asked, QuestionOrigin origin, boolean 
         Hash id = Question.id(entry.keyBytes(), value, hasher);
         return new QuestionEntry(
                 new AskedQuestion(id, Bytes.of(entry.keyBytes()), question, entry.owner()),
+                // The earliest time counts, so that a later one in the key cannot move a question past the horizon.
                 QuestionOrigin.of(DecisionNames.of(entry), Math.min(millis, question.endMillis())),
                 isCancelled);
     }

@@ -202,7 +202,11 @@ public record Epoch(
                 .orElse(-1);
     }
 
-    /** Returns the canonical encoding. Weights and the quorum are derived, not encoded. */
+    /**
+     * Returns the canonical encoding. Weights and the quorum are derived, not encoded.
+     *
+     * <p>An epoch therefore cannot misstate them.
+     */
     public Bytes encode() {
         RecordWriter to = new RecordWriter();
         to.u8(FORMAT).u32(number).u64(millis).hash(previous).hash(seed);

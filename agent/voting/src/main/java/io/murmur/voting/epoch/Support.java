@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An agent's signed statement that it supports {@link WeightRule#FACTORS}.
  *
+ * <p>The authority checks these statements before it signs a voter set. Voters rely on its signature.
+ *
  * @param key the agent's public key
  * @param millis when it was signed, in milliseconds since 1970. The agent may be downgraded later
  */

@@ -181,6 +181,7 @@ public final class OpenBlock implements AgreementHost {
             return question.isCancelled() ? Judgement.ACCEPTED : Judgement.PENDING;
         }
         boolean isEarly = result.outcome() == QuestionOutcome.NO_QUORUM && millis < question.endMillis();
+        // A proposer could otherwise defeat a choice by omitting its ballots.
         boolean hasQuorumHere = result.outcome() == QuestionOutcome.NO_QUORUM
                 && question.count(chain.voters()).outcome() == QuestionOutcome.DECIDED;
         // the next proposer must learn of the equivocation, or it counts that voter's ballot again

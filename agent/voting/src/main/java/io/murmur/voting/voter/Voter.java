@@ -183,6 +183,7 @@ public final class Voter implements OpenBlock.Context {
 
     // --- messages --------------------------------------------------------------------------------------------------
 
+    /** Counts only an authenticated sender as heard, or any member could keep up the presence of an absent voter. */
     public void receive(Content content, long sender, Reply reply) {
         int signer = content.epoch() == chain.epoch().number() ? handle(content, sender, reply) : NO_SIGNER;
         int voter = directory.authenticate(sender, reply.to(), signer);
