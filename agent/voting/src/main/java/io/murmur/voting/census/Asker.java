@@ -99,7 +99,11 @@ final class Asker {
         return census.isOverdue() ? result.at(CensusResult.Stage.EXPIRED) : null;
     }
 
-    /** Starts counting once the roll is there. A restart has lost the count, so all voters must send again. */
+    /**
+     * Starts counting once the roll is there. A restart has lost the count, so all voters must send again.
+     *
+     * <p>The ballot of an agent that has stopped since is then missing.
+     */
     private void resume() {
         CensusEntry entry = census.entry();
         Roll roll = tally == null && census.isOpen()

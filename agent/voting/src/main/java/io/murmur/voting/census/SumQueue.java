@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The sums that wait for the asker, by the rank of their collectors. Honest voters prefer the lowest ranks, so a flood
  * from all liars delays them only by its small share that ranks as low. Each sum that was not counted lowers the
  * priority of its collector's next one, and a forged one lowers it beyond every rank.
+ *
+ * <p>Each liar can still have one forged sum verified at its own rank. Unless senders are proven, it can also send
+ * forgeries under the ids of honest collectors, and so take away their priority.
  */
 final class SumQueue {
     /** The maximum number of sums: more than one for each group of a million agents. */
