@@ -4,7 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether an agent takes the keys that an issuer delivers. An issuer that was off may deliver former keys. */
+/**
+ * Decides whether an agent takes the keys that an issuer delivers. An issuer that was off may deliver former keys.
+ *
+ * <p><b>States.</b> A key outside the ring is unknown, unused, retired by the newest plan, dropped, or replaced by a
+ * delivery. Only the plan outlasts a restart.
+ *
+ * <p><b>Invariant.</b> A delivery never brings back a key that the newest plan has retired or that the agent remembers
+ * dropping, unless that key is unused: it appeared in a plan, and the agent has never encrypted with it. A key that a
+ * delivery replaced is refused only for a while, because that delivery may have been the false one. A delivery whose
+ * primary the agent already has changes nothing.
+ *
+ * <p><b>Assumptions.</b> The host has verified the issuer, and reports every plan and every change of the ring.
+ */
 public final class KeyDeliveries {
     /** After a false delivery, the agent can return to its former key once this time has passed. */
     static final long DELIVERY_NANOS = 120_000_000_000L;

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * An agent's request for a passport. It is padded to the length of the longest response, so that an issuer amplifies
  * no traffic towards a spoofed address. A replay gains nothing: the passport is useless without the agent's key.
  *
+ * <p>It travels under the swarm's key, because the agent has no pair key before it has a passport.
+ *
  * @param nonce matches the response to the request
  * @param authority the id of the key in the agent's {@code security.authority}
  * @param key the agent's public key

@@ -76,6 +76,7 @@ final class HeldPassport {
         }
         // A revocation of the last issuer ends the predecessor too.
         if (target.credentialOf(self) == null || isRenewable(target)) {
+            // Corrected clocks may invalidate the newest passport, and leave the previous one valid.
             best = Stream.of(target, previous)
                     .filter(this::isRenewable)
                     .min(Comparator.comparingInt(this::rank))

@@ -293,6 +293,7 @@ public final class JoinTokens {
         if (unconfirmed.contains(id)) {
             return Denial.STARTING;
         }
+        // An unlimited token writes nothing here, so jobs can enrol while the disk is full.
         if (!counted && record.terms().isLimited()) {
             token.take(self, agent, hasRoomForAgent(nowMillis));
         }

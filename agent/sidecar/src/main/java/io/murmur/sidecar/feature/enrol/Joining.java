@@ -143,6 +143,7 @@ public final class Joining {
                 }
             } while (!round.isEmpty());
             JoinException failure = failure();
+            // Anyone who sees a request can forge an Unknown, so it ends the attempt only if no address stays silent.
             boolean refusedByAll =
                     !timeout.isZero() && !silence && refusal != null && failure.reason() != Reason.UNAVAILABLE;
             boolean endsSoon = refusedByAll || failure.reason() == Reason.EXPIRED;

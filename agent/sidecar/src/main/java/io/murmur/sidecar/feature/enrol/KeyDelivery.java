@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Responds to requests that come without the swarm's key. An issuer delivers the keys with a passport, and any other
  * agent refers a returning one to the issuers. Keeps no state, and runs on the issuer's thread.
  *
+ * <p>A sender without a token or passport learns only that an issuer runs here. Other agents stay silent.
+ *
  * @param keys supplies this agent's current keys
  * @param issuers supplies the addresses of the listed issuers
  * @param mayReturn see {@link IssuerHistory#mayReturn}
@@ -59,6 +61,7 @@ record KeyDelivery(
         long nowMillis = trust.clock().millis();
         JoinTokens.Status token = request.renewed() == null ? issuer.tokenOf(request) : null;
         long skewMillis = (token != null && token.ephemeral() ? EPHEMERAL_SKEW : Authority.CLOCK_SKEW).toMillis();
+        // The clock is checked first, so that an agent that would reject the passport takes no use of the token.
         Denial denial = request.millis() < nowMillis - skewMillis || request.millis() > nowMillis + skewMillis
                 ? Denial.CLOCK
                 : issuer.admit(from, request, delegation);

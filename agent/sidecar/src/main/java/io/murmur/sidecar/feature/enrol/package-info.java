@@ -21,6 +21,9 @@
  *
  * <p><b>Assumptions.</b> Issuers learn of uses, deletions and revocations by gossip. Until they do, they can together
  * exceed a token's uses, or accept a deleted one. Validity relies on wall clocks.
+ *
+ * <p>An issuer that delivers keys cannot be checked against revocations that a new or returning agent has yet to hear
+ * of. A stolen one that intercepts the request can lead the agent into a false swarm, until its delegation ends.
  */
 @NullMarked
 package io.murmur.sidecar.feature.enrol;
