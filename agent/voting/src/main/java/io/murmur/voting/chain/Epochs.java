@@ -101,6 +101,8 @@ public final class Epochs {
     /**
      * Adds an epoch as {@link #learn(SignedEpoch)} does.
      *
+     * <p>Certificates start at an epoch's signature, and must verify with the current authority's key.
+     *
      * @param isCurrent whether the current authority signed it, whose signature replaces that of a former one
      */
     public Map<String, Bytes> learn(SignedEpoch signedEpoch, boolean isCurrent) {

@@ -36,7 +36,11 @@ public final class Revocations {
     private final Hasher hasher = new Hasher();
     private final TrustedRevocations table;
 
-    /** By agent id, the saved revocations of authorities that are no longer trusted. They revoke nothing. */
+    /**
+     * By agent id, the saved revocations of authorities that are no longer trusted. They revoke nothing.
+     *
+     * <p>They are kept so that a later authority can sign them.
+     */
     private final Map<Long, Revocation> retired = new HashMap<>();
 
     /** The ids of the ephemeral members in the table. */
