@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The revocations that this agent has received. They are saved apart from the entries that carry them, because the
  * publisher of an entry can delete it. Thread-safe.
+ *
+ * <p>No entry undoes a saved revocation, so even a partition that outlasts the horizon revives no revoked member.
  */
 public final class Revocations {
     /** How long the revocation of an ephemeral member lasts. No other is as short, and only these are dropped at their end. */

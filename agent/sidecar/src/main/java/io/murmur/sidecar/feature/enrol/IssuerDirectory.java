@@ -104,7 +104,12 @@ public final class IssuerDirectory {
         return (copy.isRetirement() ? IssuerEntries.RETIRED : IssuerEntries.KNOWN) + Encodings.hex(copy.id());
     }
 
-    /** Copies the history into this agent's entries, where no other can withdraw it. That confirms its retirements. */
+    /**
+     * Copies the history into this agent's entries, where no other can withdraw it. That confirms its retirements.
+     *
+     * <p>An issuer withdraws its listing when its delegation ends, but others keep renewing its passports, and so still
+     * need its log.
+     */
     void keep(IssuerHistory history) {
         for (Delegation each : history.latest().values()) {
             var _ = publisher.publish(nameOf(each), each.encode(), Lifetime.FOREVER);

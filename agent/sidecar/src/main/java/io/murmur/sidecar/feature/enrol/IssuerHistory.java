@@ -44,6 +44,9 @@ record IssuerHistory(List<Delegation> signed) {
     /**
      * Returns whether a passport may be exchanged for the swarm's keys. A retired issuer can sign any date, and may have
      * enrolled agents unseen, so its passports count only for those that were logged before the retirement.
+     *
+     * <p>A page that arrives late therefore admits no agent that an expulsion has missed, and an expulsion, which
+     * rotates the key, succeeds even if part of a lost issuer's log is missing.
      */
     boolean mayReturn(Credential credential, Supplier<List<EnrolmentDocument>> log) {
         Bytes key = credential.passport().key();

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * its method returns. Thread-safe.
  *
  * <p>Any old report can return, so a deletion is kept for as long as its token would be valid.
+ *
+ * <p>A partition that outlasts the horizon may revive entries, so no deletion depends on a tombstone. It is a value
+ * that is saved in a file, wins every merge, and is published again if its entry is missing.
  */
 public final class JoinTokens {
     /** The directory of the tokens within the data directory. */
