@@ -151,6 +151,7 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
                     "the plan is not for the authorities that this agent trusts, " + Progress.text(keys));
         }
         List<AuthorityPlan> known = published.plans().toList();
+        // If a retired key came back, its old plans would apply again, and so would all else that it has signed.
         for (Bytes key : plan.after()) {
             boolean isRetired = !keys.contains(key)
                     && known.stream()
