@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariant: an agent never just forgets a member. Each one stays here, and on disk, until it is in the roster again,
  * has left, has shown itself in another group of the same tree, or is listed as dead. Tombstones are held back meanwhile.
+ *
+ * <p>The exception is a restart that peers have {@linkplain Downtime#WITNESSED witnessed}. They know who has come and
+ * gone, so a silent member that none of them lists is dropped. Listing it as dead would hold tombstones back for a
+ * member that has long left.
  */
 public final class AwaitedMembers {
     /** The members that are saved or awaited. In a larger flat swarm, those with the ids that follow the agent's own. */

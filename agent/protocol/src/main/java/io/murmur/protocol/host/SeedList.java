@@ -43,7 +43,10 @@ public record SeedList(List<Address> configured, boolean unresolved, List<Addres
                 : all;
     }
 
-    /** Returns whether the configuration names another agent. If so, the agent waits for a seed indefinitely. */
+    /**
+     * Returns whether the configuration names another agent. If so, the agent waits for a seed indefinitely. An
+     * unresolved name counts, or an outage of DNS would make the agent start a swarm of its own.
+     */
     public boolean namesOthersThan(Address self) {
         return unresolved || configured.size() > (configured.contains(self) ? 1 : 0);
     }

@@ -136,7 +136,10 @@ final class ClaimVerifier {
         return ownSuspicion ? !credibility.distrusts(check.sender) : !credibility.doubts(check.sender);
     }
 
-    /** Returns the time in which a member can respond to a ping from every other with half of its budget. */
+    /**
+     * Returns the time in which a member can respond to a ping from every other with half of its budget. Every member
+     * checks a new address, and pings beyond that budget would go unanswered.
+     */
     private long presenceWindowNanos() {
         SendBudget budget = local.limiter().budget();
         return 2 * budget.intervalNanos() * local.roster().live() / budget.datagramsMax();
@@ -223,7 +226,10 @@ final class ClaimVerifier {
         checks.schedule(suspicion);
     }
 
-    /** Returns when to start probing a suspect: as late as possible without delaying the verdict, with jitter. */
+    /**
+     * Returns when to start probing a suspect: as late as possible without delaying the verdict, with jitter. A live
+     * suspect has refuted by then, so one false suspicion does not make the whole swarm probe it.
+     */
     private long probeNanos(Suspicion suspicion) {
         long probeNanos = 2 * local.memberTimeoutNanos(settings.probeTimeoutNanos());
         int expected = witnessesNeeded(suspicion) + membership.prober().awareness();

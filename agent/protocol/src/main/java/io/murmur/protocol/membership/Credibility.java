@@ -3,8 +3,8 @@ package io.murmur.protocol.membership;
 import io.murmur.protocol.host.AgentContext;
 
 /**
- * Counts the claims that proved false, for the worst senders and in total. Honest members forward false claims too, so
- * the counts prove nothing, and they halve every few probe intervals.
+ * Counts the claims that proved false, for the worst senders and in total. Honest members forward false suspicions too,
+ * and hold stale claims after a partition. The counts therefore expel nobody, and halve every few probe intervals.
  */
 final class Credibility {
     private static final int SENDERS_MAX = 16;

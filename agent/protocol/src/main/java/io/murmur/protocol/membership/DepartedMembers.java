@@ -63,7 +63,8 @@ final class DepartedMembers {
     }
 
     /**
-     * Returns the author to forward a claim with. For a dead member it is the time of death, or now if unknown.
+     * Returns the author to forward a claim with. For a dead member it is the time of death, or now if unknown. A time
+     * in the future counts as now, or it would hold tombstones back for longer.
      */
     static long forwarded(Member claimed, long authorOrTime, long nowMillis, MembershipSettings settings) {
         if (claimed.status() != Status.DEAD) {

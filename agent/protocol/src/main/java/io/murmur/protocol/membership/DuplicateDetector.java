@@ -24,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A claim with another address proves nothing, because an agent may move. The agent therefore sends a challenge to
  * that address. Only a response that signs the random nonce and both start times with this agent's key proves a
- * duplicate. Another member can neither replay one nor obtain one from this agent itself. The younger one goes silent: it sends nothing to members, and responds
- * only to its duplicates. Both keep sending challenges, to detect when the other is gone.
+ * duplicate. Another member can neither replay one nor obtain one from this agent itself, so it cannot silence the
+ * agent.
+ *
+ * <p>The younger agent goes silent: it sends nothing to members, and responds only to its duplicates. Both keep sending
+ * challenges, to detect when the other is gone.
  */
 final class DuplicateDetector {
     /** The number of consecutive challenges without a response after which the address is given up. */

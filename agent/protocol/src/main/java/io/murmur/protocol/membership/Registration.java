@@ -45,6 +45,7 @@ final class Registration {
 
     /** Sends the next request. If there is none left to try, gossips this agent's claim and returns false. */
     private boolean request() {
+        // After a split, the attempts so far may have gone to the other half.
         if (group != local.group()) {
             group = local.group();
             attempts = 0;
