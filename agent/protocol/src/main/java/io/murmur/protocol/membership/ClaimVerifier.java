@@ -66,6 +66,7 @@ final class ClaimVerifier {
                 && (claimed.status() != Status.ALIVE || leaps(claimed, current) || moves(claimed, current));
     }
 
+    /** A change of kind counts, or a third party could make a lasting member ephemeral, for which nobody waits. */
     private static boolean leaps(Member claimed, Member current) {
         return ((claimed.incarnation() - current.incarnation()) & Long.MAX_VALUE) > LEAP_MAX
                 || claimed.ephemeral() != current.ephemeral();

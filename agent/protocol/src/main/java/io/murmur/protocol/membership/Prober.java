@@ -365,6 +365,7 @@ public final class Prober {
         local.observe(
                 new Event.ProbeCompleted(probe.targetId, ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
         failed = probe;
+        // Ephemeral members end all the time, so their silence is no sign that this agent is slow.
         if (probe.check == null && (!probe.target.ephemeral() || membership.isLossy())) {
             changeAwareness(localFaults(probe));
         }

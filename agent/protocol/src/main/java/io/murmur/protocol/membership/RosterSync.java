@@ -139,6 +139,7 @@ public final class RosterSync {
         }
     }
 
+    /** Returns whether an ephemeral member has ended. Nobody waits for it, so a newcomer need not learn of it. */
     private static boolean hasEnded(Member member) {
         return member.ephemeral() && !member.status().live();
     }
