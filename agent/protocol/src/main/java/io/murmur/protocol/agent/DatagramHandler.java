@@ -53,6 +53,7 @@ final class DatagramHandler {
         int digest = -1;
         boolean stale = agent.local().isInputLate();
         for (int i = 0; i < datagram.size(); i++) {
+            // The sender has given up or sent another request, so a response would only add to the overload.
             if (stale && DatagramLayout.expires(datagram.kind(i))) {
                 continue;
             }

@@ -3,6 +3,9 @@ package io.murmur.protocol.host;
 /**
  * How late an agent runs: the longest recent lag of its inputs. Its peers often share the cause, so a late agent waits
  * longer for them, and admits newcomers more slowly.
+ *
+ * <p><b>Invariant.</b> An agent never sends more because it or its peers are late. Retries would otherwise prolong an
+ * overload beyond its cause (Bronson et al., HotOS 2021).
  */
 final class Lateness {
     /** A shorter lag is the scheduler's usual one. */
@@ -49,10 +52,19 @@ final class Lateness {
         return nanos < NEGLIGIBLE_NANOS ? 0 : nanos;
     }
 
+    /**
+     * Returns the extra wait before silence counts as a failure. A false verdict costs far more than waiting: the
+     * election or move that follows involves new peers, each of which needs a greeting. Patience must never lengthen
+     * the time for which a leader acts, so that safety does not depend on it.
+     */
     static long patienceNanos(long latenessNanos) {
         return Math.clamp(PATIENCE_FACTOR * (latenessNanos - PATIENCE_FROM_NANOS), 0, PATIENCE_NANOS_MAX);
     }
 
+    /**
+     * Returns the factor that slows probes and campaigns. Once patience is exhausted, those of a large group can
+     * themselves cause so much load that none succeeds.
+     */
     static int backoff(long latenessNanos, int members) {
         return members < BACKOFF_MEMBERS_MIN
                 ? 1
@@ -63,6 +75,7 @@ final class Lateness {
         arrivedNanos = nowNanos;
     }
 
+    /** Each arrival costs every member work, so load slows admission, and slower admission lowers the load. */
     boolean mayAdmit(long nowNanos, int backoff, boolean strict) {
         long toleratedNanos = strict ? 0 : PACE_FROM_NANOS;
         return nowNanos - arrivedNanos >= PACE_FACTOR * (nanos(nowNanos) - toleratedNanos) * backoff;

@@ -119,7 +119,10 @@ final class DeferredWork {
         return !greetings.isEmpty() || !requests.isEmpty() || (!queue.isEmpty() && prepared.isDone());
     }
 
-    /** They may run for as long as they have waited. A starved event loop turns too seldom for one slice to keep up. */
+    /**
+     * They may run for as long as they have waited. A starved event loop turns too seldom for one slice to keep up.
+     * They thus take about half of the loop's time at most.
+     */
     private void runRequests() {
         long start = nanos.getAsLong();
         long end = start + Math.clamp(start - servedNanos, SLICE_NANOS, REQUEST_SLICES_MAX * SLICE_NANOS);
