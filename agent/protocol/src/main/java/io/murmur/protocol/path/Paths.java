@@ -126,7 +126,10 @@ public final class Paths implements Connectivity {
         return !isAssumed() && local.host().provesSenders() && detours.onSend(peer);
     }
 
-    /** Returns the first frame of a relayed datagram, or null if there is no path. */
+    /**
+     * Returns the first frame of a relayed datagram, or null if there is no path. A client sends everything through its
+     * relay, so that it needs only one working link.
+     */
     public @Nullable Frame frame(Address to) {
         RelayClient client = own.client();
         if (client != null && self().isRelayed()) {
@@ -245,6 +248,7 @@ public final class Paths implements Connectivity {
         for (int i = 0; i < candidates.size(); i++) {
             Address candidate = candidates.get(i);
             if (!candidate.isRelayed()) {
+                // From a temporary port, which cannot use the NAT mapping that the request has opened.
                 local.host().dialBack(candidate, request.nonce() + i, true);
                 if (!candidate.equals(from)) { // otherwise the response tests this way
                     local.host().dialBack(candidate, request.nonce() + PathMessage.ADDRESSES_MAX + i, false);

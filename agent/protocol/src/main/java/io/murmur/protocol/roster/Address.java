@@ -63,7 +63,10 @@ public record Address(long high, long low, int port) implements Endpoint, Compar
         return rest >>> Short.SIZE == 0 ? new Address(0, low, (int) rest) : new Address(rest, low, IPV6_RELAY_PORT);
     }
 
-    /** Orders by address, then by port, so that agents in the same subnet, or with the same relay, are adjacent. */
+    /**
+     * Orders by address, then by port, so that agents in the same subnet, or with the same relay, are adjacent. A split
+     * of their group then keeps them together.
+     */
     @Override
     public int compareTo(Address other) {
         int byRelay = relay().compareBits(other.relay());
