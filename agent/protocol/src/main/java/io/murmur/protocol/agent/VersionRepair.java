@@ -87,6 +87,7 @@ final class VersionRepair {
         return copy(local, entry, corrected(entry));
     }
 
+    /** Agents that have restarted use other amounts than those that kept running, which can reorder two writes. */
     private long corrected(Entry entry) {
         return Version.of(Math.clamp(Version.millis(entry.version()) - aheadMillis, 0, nowMillis), 0);
     }

@@ -238,6 +238,7 @@ public final class ClockSkew {
         }
         long[] differences = table.differences(wallAheadNanos);
         long median = defers ? differences[(differences.length - 1) / 2] : median(differences);
+        // A skew ends at a lower threshold than it begins, so that an offset near it does not flap.
         boolean off = Math.abs(median) > (skewNanos == 0 ? driftNanosMax / 2 : driftNanosMax * 2 / 5);
         long found = off ? median : 0;
         if (Math.abs(found - skewNanos) <= driftNanosMax / 10) {
