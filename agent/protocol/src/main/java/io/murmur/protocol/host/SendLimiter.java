@@ -8,6 +8,9 @@ package io.murmur.protocol.host;
  * therefore rely on it, whatever it then sends.
  *
  * <p>Intervals are aligned to multiples of their length, so agents on the same clock share them.
+ *
+ * <p>A sender keeps no state for the entries that the budget has left out. The receiver recovers through the next
+ * offer, root mismatch or retry.
  */
 public final class SendLimiter {
     /** The {@link #load} of an agent that used its entire budget. */
