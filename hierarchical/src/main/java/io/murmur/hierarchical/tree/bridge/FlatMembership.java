@@ -215,7 +215,6 @@ final class FlatMembership implements Host {
         local.schedule(delayNanos, Timer.token(TimerKinds.BRIDGE, turn));
     }
 
-    /** Drops the event. The host's observers follow the agent's group. */
     @Override
     public boolean provesSenders() {
         return local.host().provesSenders();
@@ -236,6 +235,7 @@ final class FlatMembership implements Host {
         return local.host().isSigned(statement, signer, signature);
     }
 
+    /** Drops the event. The host's observers follow the agent's group. */
     @Override
     public void observe(Event event) {}
 }
