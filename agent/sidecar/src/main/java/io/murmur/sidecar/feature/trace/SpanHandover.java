@@ -31,7 +31,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the spans of an ephemeral agent that leaves to a lasting member. Thread-safe. */
+/**
+ * Passes the spans of an ephemeral agent that leaves to a lasting member. Thread-safe.
+ *
+ * <p>It makes one attempt, because each delays the job's exit. The keeper compares the clocks by the request alone.
+ */
 final class SpanHandover implements Workers.BuiltIn {
 
     private static final int BYTES_MAX = 256 << 10;
