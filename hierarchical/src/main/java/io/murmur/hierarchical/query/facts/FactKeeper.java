@@ -66,7 +66,11 @@ public final class FactKeeper {
         return entry.scope() == Scope.GROUP && FactNames.of(entry) != null;
     }
 
-    /** Returns whether an entry is a fact of an agent that the roster does not list, or lists as gone. */
+    /**
+     * Returns whether an entry is a fact of an agent that the roster does not list, or lists as gone. Only the owner
+     * could sign its tombstone. Such a fact is therefore dropped, and refused when it arrives, so that a member that
+     * still has it cannot bring it back.
+     */
     public static boolean isForeign(AgentContext local, Entry entry) {
         if (entry.scope() != Scope.GROUP || entry.owner() == local.id()) {
             return false;
