@@ -32,9 +32,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the spans of an ephemeral agent that leaves to a lasting member. Thread-safe.
- *
- * <p>It makes one attempt, because each delays the job's exit. The keeper compares the clocks by the request alone.
+ * Passes the spans of an ephemeral agent that leaves to a lasting member. It makes one attempt, because each delays the
+ * job's exit. Thread-safe.
  */
 final class SpanHandover implements Workers.BuiltIn {
 

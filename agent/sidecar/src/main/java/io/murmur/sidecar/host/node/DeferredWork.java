@@ -120,8 +120,8 @@ final class DeferredWork {
     }
 
     /**
-     * They may run for as long as they have waited. A starved event loop turns too seldom for one slice to keep up.
-     * They thus take about half of the loop's time at most.
+     * They may run for as long as they have waited, which is about half of the loop's time at most. A starved event
+     * loop turns too seldom for one slice to keep up.
      */
     private void runRequests() {
         long start = nanos.getAsLong();
