@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A ledger's immutable bootstrap configuration.
  *
- * <p>Every request names the ledger, so two ledgers in one swarm never exchange entries.
+ * <p>Every request for a shard names the ledger, so two ledgers in one swarm never exchange entries.
  *
  * @param members the initial members of each shard
  */

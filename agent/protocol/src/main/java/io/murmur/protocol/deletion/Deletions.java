@@ -21,7 +21,7 @@ public final class Deletions implements DeletionPolicy {
     /**
      * How late a deletion may reach the peers that an agent is in sync with. An agent that was in sync this long after
      * a deletion has seen its tombstone. Any other receives the tombstone, or meets a watermark above it and is stale,
-     * so no deletion is undone.
+     * so its return undoes no deletion.
      */
     static final long DETECTION_MILLIS = 30_000;
 

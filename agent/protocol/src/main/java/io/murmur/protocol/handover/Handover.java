@@ -19,8 +19,6 @@ import java.util.Set;
 /**
  * Has a peer save everything that a leaving agent has. An agent with nothing new needs one round trip, and a job whose
  * writes are saved needs none.
- *
- * <p>The agent announces its departure first. Otherwise agents that stop together would wait for each other.
  */
 public final class Handover extends Confirmation {
     /** An agent with nothing new gives up once its live peers have been silent for this long. */

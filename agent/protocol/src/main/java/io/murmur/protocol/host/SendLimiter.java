@@ -9,8 +9,8 @@ package io.murmur.protocol.host;
  *
  * <p>Intervals are aligned to multiples of their length, so agents on the same clock share them.
  *
- * <p>A sender keeps no state for the entries that the budget has left out. The receiver recovers through the next
- * offer, root mismatch or retry.
+ * <p>Gossip keeps no state for the entries that the budget has left out, though a tree queues those that were
+ * requested. The receiver recovers through the next offer, root mismatch or retry.
  */
 public final class SendLimiter {
     /** The {@link #load} of an agent that used its entire budget. */

@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header under which a sealed datagram travels one hop. It has no authentication tag of its own, and is small
- * enough to keep a default datagram within the IPv6 MTU. Whoever can read a member's traffic can thus use up its share
- * of the {@code RelayBudget}, but cannot forge a datagram.
+ * The header under which a sealed datagram travels one hop. It is small enough to keep a default datagram within the
+ * IPv6 MTU. It has no authentication tag of its own, so whoever can read a member's traffic can use up that member's
+ * share of the {@code RelayBudget}, but cannot forge a datagram.
  *
  * @param hop the agent to which the frame is sent, or from which it came; it is not encoded
  */

@@ -105,7 +105,7 @@ public final class Reports {
 
     /**
      * Returns whether every agent is reachable. The top leader decides this, and responses to reports carry it down. An
-     * agent that is cut off would not learn that it has changed.
+     * agent that is cut off returns false, because its copy may be out of date.
      */
     public boolean isWhole() {
         return whole && reach >= groups.tree().top();
