@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that an agent has left with its disk, so that {@link Settlement} waits as it would for a dead member. The marker
- * is a tombstone, so it outlasts every roster. All agents write the same key, and a later write stops the multicast of
- * an earlier one.
+ * Records that an agent has left with its disk, so that {@link Settlement} waits as it would for a dead member. The
+ * marker is a tombstone, so it outlasts every roster. All agents write the same key, and a later write stops the
+ * multicast of an earlier one.
+ *
+ * <p>Neither its writer's return nor {@code murmur forget} ends the marker: other agents that left may rely on it.
  */
 public final class LeaveMarker {
     /** The key has the prefix of the values that merge, because every release hides such keys from readers. */

@@ -149,7 +149,10 @@ final class Retention {
         }
     }
 
-    /** Reports to the extension up to when this agent has every lasting member's writes, if it can know that. */
+    /**
+     * Reports to the extension up to when this agent has every lasting member's writes, if it can know that. It reports
+     * nothing while one is absent, because that member may hold short shares, which a fold would lose.
+     */
     private void offerSpread(GossipSettings settings) {
         long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
         if (settlement.isConnectedFor(waitMillis * NANOS_PER_MILLI)

@@ -139,7 +139,8 @@ final class Settlement {
 
     /**
      * Like {@link #isIntactFor}, but ignores the brief absences of groups that split or merge, and does not require the
-     * swarm's only lasting member to have a peer.
+     * swarm's only lasting member to have a peer. A tree beside jobs is always splitting or merging a group, so short
+     * shares would otherwise never be folded.
      */
     boolean isConnectedFor(long nanos) {
         Synchronisation sync = gossip.sync();

@@ -49,7 +49,12 @@ public abstract class Transfer {
         int extra;
     }
 
-    /** @param unit how many consecutive parts a source sends for each one that is named */
+    /**
+     * Creates a transfer.
+     *
+     * @param unit how many consecutive parts a source sends for each one that is named. One lost part can therefore
+     *     cost that many
+     */
     protected Transfer(Reassembly assembly, int unit) {
         this.assembly = assembly;
         this.unit = unit;

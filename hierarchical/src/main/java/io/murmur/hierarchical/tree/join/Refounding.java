@@ -72,7 +72,10 @@ final class Refounding {
         return id != local.id() && member != null && member.status() == Status.ALIVE;
     }
 
-    /** Asks some members for their leader, and returns whether enough of them have one. */
+    /**
+     * Asks some members for their leader, and returns whether enough of them have one. Then only this member's link to
+     * the leader may be broken, and founding a group would divide a working one.
+     */
     private boolean hasLeaderElsewhere() {
         for (int i = 0; i < Math.min(VOUCHERS, local.peers()); i++) {
             Member peer = local.randomPeer();

@@ -41,7 +41,10 @@ final class UpdateRate {
     private long arrivalNanos = Long.MIN_VALUE;
     private long catchingUpUntilNanos = Long.MIN_VALUE;
 
-    /** The lanes of all writers. Null until the relays are saturated, and again once they have caught up. */
+    /**
+     * The lanes of all writers, because quiet lanes are rejected only if they alone keep the relays behind. Null until
+     * the relays are saturated, and again once they have caught up.
+     */
     private @Nullable Allowances lanes;
 
     UpdateRate(AgentContext local) {

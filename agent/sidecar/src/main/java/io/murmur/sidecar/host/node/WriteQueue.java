@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * least goes first. A writer is acknowledged only when its write is applied, which
  * gives backpressure without retries. The agent rejects a write that times out in the queue. Outcomes are
  * retained until {@link #removeFinished}, so that writers can read their own writes. Confined to the event loop.
+ *
+ * <p>Lanes get equal numbers of units, not of writes. A small write therefore overtakes larger ones, even if a noisy
+ * application has many prefixes.
  */
 final class WriteQueue {
     /** Beyond this, writes bypass the queue, and an agent that is not ready rejects them. */
