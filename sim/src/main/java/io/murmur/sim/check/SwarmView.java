@@ -164,7 +164,7 @@ public class SwarmView implements ObservedSwarm {
     @Override
     public boolean isSynchronised(int agent) {
         Agent seen = swarm.agent(agent);
-        return seen != null && seen.sync().isSynchronised();
+        return seen != null && seen.sync().hasSynchronised();
     }
 
     @Override

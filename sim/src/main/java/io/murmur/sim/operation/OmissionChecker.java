@@ -109,7 +109,7 @@ final class OmissionChecker {
                 swarm.command(index, _ -> tree.gather(swarm.nowNanos(), NUMBER, all, 2 * SECOND));
             }
         } else if (index % Math.ceilDiv(since.length, FLAT_ASKED_MAX) == 0
-                && agent.sync().isSynchronised()) {
+                && agent.sync().hasSynchronised()) {
             judge(
                     index,
                     MemberFilter.ALL.select(new GroupState(0, agent.roster(), Facts.NONE, agent.state())),

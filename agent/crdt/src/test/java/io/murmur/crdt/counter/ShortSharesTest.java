@@ -69,7 +69,7 @@ class ShortSharesTest {
                             && single.swarm.agent(job).roster().live() == 2,
                     500 * MILLI));
             single.swarm.run(200 * MILLI);
-            assertFalse(single.swarm.agent(job).sync().isReturning());
+            assertTrue(single.swarm.agent(job).sync().isCurrent());
             single.add(job, 1);
             single.swarm.run(SECOND);
             single.swarm.crash(job);

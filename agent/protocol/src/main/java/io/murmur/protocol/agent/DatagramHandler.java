@@ -194,7 +194,7 @@ final class DatagramHandler {
         }
         AwaitedMembers awaited = AwaitedMembers.orNull(agent.local());
         if (datagram.rosterDigest() != agent.local().roster().digest()) {
-            agent.membership().rosters().differs(datagram, reply, !agent.sync().isSynchronised());
+            agent.membership().rosters().differs(datagram, reply, !agent.sync().hasSynchronised());
         } else if (awaited != null) {
             awaited.onRosterMatched();
         }

@@ -11,6 +11,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.sync.AbsentMembers;
 import io.murmur.protocol.sync.History;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
@@ -72,8 +73,8 @@ public final class Deletions implements DeletionPolicy {
      */
     private boolean mayAdopt(long watermark, long sender) {
         return local.isEphemeral()
-                || !gossip.sync().isAbsenceKnown()
-                || gossip.sync().isReturning()
+                || !AbsentMembers.exist(local, gossip.extension())
+                || !gossip.sync().isCurrent()
                 || Version.millis(watermark) <= settlement.deliveredMillis()
                 || LastingMembers.contains(local, gossip.extension(), sender);
     }
@@ -85,12 +86,12 @@ public final class Deletions implements DeletionPolicy {
     private @Nullable Rejoin rejoinFor(long watermark) {
         long millis = Version.millis(watermark);
         History history = gossip.sync().history();
-        boolean away = gossip.sync().isReturning();
+        boolean away = !gossip.sync().isCurrent();
         // Agents that return together are soon in sync with each other, although all have missed the same deletions.
         // The gap in their history still shows that.
         long syncedMillis =
                 Math.min(history.gapAfter(millis), away ? gossip.sync().completeMillis() : Long.MAX_VALUE);
-        if (!away && (syncedMillis >= millis || !gossip.sync().isAbsenceKnown())) {
+        if (!away && (syncedMillis >= millis || !AbsentMembers.exist(local, gossip.extension()))) {
             return null;
         } else if (!local.clock().accepts(Version.of(syncedMillis, 0), local.wallNanos())) {
             // The agent stopped while the clocks were ahead, so its history would understate its absence.

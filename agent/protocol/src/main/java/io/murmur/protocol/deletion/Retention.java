@@ -13,7 +13,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
-import io.murmur.protocol.sync.Synchronisation;
+import io.murmur.protocol.sync.AbsentMembers;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -127,7 +127,7 @@ final class Retention {
             gossip.extension().onSettled(Version.millis(step(foldable, retention)), retention / NANOS_PER_MILLI);
         }
         offerSpread(settings);
-        if (pressure == Pressure.NEARLY_FULL && gossip.sync().isAbsenceKnown()) {
+        if (pressure == Pressure.NEARLY_FULL && AbsentMembers.exist(local, gossip.extension())) {
             local.observe(new CollectionEvent.KeptForAbsent());
         }
         if (local.isEphemeral() && LastingMembers.exist(local, gossip.extension())) {
@@ -156,12 +156,12 @@ final class Retention {
     private void offerSpread(GossipSettings settings) {
         long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
         if (settlement.isConnectedFor(waitMillis * NANOS_PER_MILLI)
-                && !gossip.sync().isReturning()
+                && gossip.sync().isCurrent()
                 && !local.isEphemeral()) {
             long completeMillis = Math.min(local.wallMillis(), gossip.sync().completeMillis());
             gossip.extension().onConnected(completeMillis - waitMillis, waitMillis);
         } else if (settlement.isAloneFor(waitMillis * NANOS_PER_MILLI)
-                && gossip.sync().isComplete()) {
+                && gossip.sync().hasAllEntries()) {
             gossip.extension().onAlone(local.wallMillis() - waitMillis, waitMillis);
         }
     }
@@ -171,9 +171,9 @@ final class Retention {
      * it the values that they have deleted.
      */
     private long deletionsKnownMillis() {
-        Synchronisation sync = gossip.sync();
-        boolean alone = local.peers() == 0 && !sync.isAbsenceKnown();
-        return alone ? Long.MAX_VALUE : sync.completeMillis() - Deletions.DETECTION_MILLIS;
+        return AbsentMembers.isAlone(local, gossip.extension())
+                ? Long.MAX_VALUE
+                : gossip.sync().completeMillis() - Deletions.DETECTION_MILLIS;
     }
 
     /** Collects the oldest tombstones up to a time. The watermark stays as low as it can, so that few agents are stale. */

@@ -5,6 +5,7 @@ import static io.murmur.protocol.state.Millis.NANOS_PER_MILLI;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.ClockSkew;
+import io.murmur.protocol.sync.AbsentMembers;
 import io.murmur.protocol.sync.Synchronisation;
 
 /**
@@ -68,13 +69,13 @@ final class Settlement {
     void observe(boolean shortOfRoom) {
         this.shortOfRoom = shortOfRoom;
         slept(local.lagNanos());
-        absentNanos = gossip.sync().isAbsenceKnown() ? local.nowNanos() : absentNanos;
+        absentNanos = AbsentMembers.exist(local, gossip.extension()) ? local.nowNanos() : absentNanos;
         ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
             // After a step of the clock, a version no longer gives an entry's age, so the wait starts again.
             restart();
-        } else if (sawAbsence || local.peers() == 0 || gossip.sync().isAbsenceKnown()) {
-            sawAbsence = local.peers() == 0 || gossip.sync().isAbsenceKnown();
+        } else if (sawAbsence || local.peers() == 0 || AbsentMembers.exist(local, gossip.extension())) {
+            sawAbsence = local.peers() == 0 || AbsentMembers.exist(local, gossip.extension());
             intactSinceNanos = local.nowNanos();
         }
         long nanos = deliveryNanos();
@@ -132,7 +133,7 @@ final class Settlement {
     private boolean isIntactFor(long nanos) {
         return isRunningFor(nanos)
                 && !sawAbsence
-                && !gossip.sync().isAbsenceKnown()
+                && !AbsentMembers.exist(local, gossip.extension())
                 && local.nowNanos() - intactSinceNanos >= nanos
                 && gossip.sync().isInSync();
     }
@@ -147,10 +148,12 @@ final class Settlement {
         if (gossip.extension().formsGroups()) {
             return isRunningFor(nanos)
                     && gossip.extension().connectedNanos() >= nanos
-                    && (sync.isInSync() || sync.isOnlyLasting());
+                    && (sync.isInSync() || sync.ephemeralRules().isOnlyLasting());
         }
         return isIntactFor(nanos)
-                || (sync.isOnlyLasting() && isRunningFor(nanos) && local.nowNanos() - absentNanos >= nanos);
+                || (sync.ephemeralRules().isOnlyLasting()
+                        && isRunningFor(nanos)
+                        && local.nowNanos() - absentNanos >= nanos);
     }
 
     /** Returns whether this lasting agent is the whole swarm, and has missed nobody for some time. */
@@ -168,7 +171,7 @@ final class Settlement {
      */
     private boolean mayStopWaiting() {
         return isRunningFor(retentionNanos())
-                && ((gossip.sync().isInSync() && !gossip.sync().isReturning()) || (local.peers() == 0 && shortOfRoom));
+                && ((gossip.sync().isInSync() && gossip.sync().isCurrent()) || (local.peers() == 0 && shortOfRoom));
     }
 
     /**

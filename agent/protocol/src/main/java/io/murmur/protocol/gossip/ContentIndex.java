@@ -169,7 +169,7 @@ public final class ContentIndex {
             enqueue(reference);
             // The first peers may have lacked older entries. Newer ones could keep the agent unready for ever.
             long startMillis = local.wallMillis() - (local.nowNanos() - startNanos) / 1_000_000;
-            if (!gossip.sync().isSynchronised() || (isAwaiting() && Version.millis(entry.version()) < startMillis)) {
+            if (!gossip.sync().hasSynchronised() || (isAwaiting() && Version.millis(entry.version()) < startMillis)) {
                 awaited.add(reference);
                 progressNanos = local.nowNanos();
             }
@@ -480,7 +480,7 @@ public final class ContentIndex {
         boolean alone = local.nowNanos() >= aloneNanos;
         boolean reunites =
                 local.nowNanos() < reunionNanos && !gossip.extension().allGroupsReachable();
-        if (!gossip.sync().isSynchronised() || (reunites && !alone)) {
+        if (!gossip.sync().hasSynchronised() || (reunites && !alone)) {
             progressNanos = local.nowNanos();
         } else if (alone || hasStalled()) {
             awaited.clear();

@@ -54,14 +54,17 @@ public final class StableState {
     /** Requests a comparison if the agent needs one. A newcomer needs what was written before it started. */
     static void requestIfDue(Gossip gossip, Reply reply) {
         AgentContext local = gossip.local();
-        if (local.roster().ephemeral() > 0
-                && local.group() != 0
-                && gossip.sync().needsMatch()
-                && isSmall(local)) {
+        if (local.roster().ephemeral() > 0 && local.group() != 0 && needsMatch(gossip) && isSmall(local)) {
             RecordWriter body = new RecordWriter().u8(Family.STABLE).u8(REQUEST);
             reply.add(
                     new Message.Extension(body.u64(gossip.sync().sinceMillis()).toBytes()));
         }
+    }
+
+    /** Returns whether the agent is waiting for a match, or would soon be out of sync without one. */
+    private static boolean needsMatch(Gossip gossip) {
+        return !gossip.sync().hasSynchronised()
+                || gossip.sync().unmatchedNanos() > gossip.settings().quietIntervalNanosMax() / 2;
     }
 
     private static boolean isSmall(AgentContext local) {
@@ -82,7 +85,7 @@ public final class StableState {
                 || !isSmall(local)) {
             return valid;
         }
-        if (kind == REQUEST && gossip.sync().isSynchronised()) {
+        if (kind == REQUEST && gossip.sync().hasSynchronised()) {
             respond(gossip, Math.max(untilMillis, local.wallMillis() - IN_FLIGHT_MILLIS), reply);
         } else if (kind == RESPONSE
                 && keys.stream().allMatch(key -> local.gossipedState().trie().withPrefix(key) != null)

@@ -60,7 +60,7 @@ public final class Uploads {
         }
         List<Address> peers = members(content);
         Scope reach = peers.isEmpty() ? Scope.SWARM : Scope.GROUP;
-        boolean isJob = gossip.sync().reliesOnLasting() && scope == Scope.SWARM;
+        boolean isJob = gossip.sync().ephemeralRules().reliesOnLasting() && scope == Scope.SWARM;
         if (peers.isEmpty() && scope == Scope.SWARM) {
             peers.addAll(isJob ? seeds : List.of());
             gossip.extension().links().remotePeers(REFUSALS_MAX).forEach(peer -> peers.add(peer.address()));
@@ -103,13 +103,13 @@ public final class Uploads {
         return scope != Scope.AGENT
                 && !local.lifecycle().leaving()
                 && (replaces
-                        || gossip.sync().reliesOnLasting()
-                        || !gossip.sync().isSynchronised());
+                        || gossip.sync().ephemeralRules().reliesOnLasting()
+                        || !gossip.sync().hasSynchronised());
     }
 
     /** Returns the live members that may keep a value, in the order in which its readers ask. */
     private List<Address> members(Hash content) {
-        boolean onlyJobs = local.isEphemeral() && !gossip.sync().reliesOnLasting();
+        boolean onlyJobs = local.isEphemeral() && !gossip.sync().ephemeralRules().reliesOnLasting();
         List<Member> members = new ArrayList<>();
         local.roster().forEach(member -> {
             if (member.id() != local.id() && member.status().live() && (onlyJobs || !member.ephemeral())) {

@@ -11,6 +11,7 @@ import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.sync.AbsentMembers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -113,7 +114,7 @@ final class Recipients {
         boolean staysInGroup = scope == Scope.GROUP && gossip.extension().formsGroups();
         return staysInGroup
                 ? local.roster().any(member -> !member.ephemeral() && !member.isGone())
-                : gossip.sync().reliesOnLasting();
+                : gossip.sync().ephemeralRules().reliesOnLasting();
     }
 
     /** Updates the peers beyond the roster. A leaving agent keeps those that it knew before. */
@@ -121,8 +122,9 @@ final class Recipients {
         if (local.lifecycle().leaving()) {
             return;
         }
-        boolean cutOff =
-                local.lifecycle() == Lifecycle.JOINING || gossip.sync().isAbsenceKnown() || local.isEphemeral();
+        boolean cutOff = local.lifecycle() == Lifecycle.JOINING
+                || AbsentMembers.exist(local, gossip.extension())
+                || local.isEphemeral();
         seeds = cutOff ? membership.discovery().seeds() : List.of();
         absent.clear();
         absent.addAll(gossip.extension().links().lostPeers());

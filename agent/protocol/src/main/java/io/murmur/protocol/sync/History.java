@@ -47,6 +47,10 @@ public record History(List<Period> periods, long heardVersion, boolean refused) 
         return NONE.with(0, millis);
     }
 
+    boolean isEmpty() {
+        return periods.isEmpty();
+    }
+
     /** Returns the end of the last period, or 0. */
     public long endMillis() {
         return periods.isEmpty() ? 0 : periods.getLast().toMillis;

@@ -1,6 +1,6 @@
 package io.murmur.protocol.sync;
 
-/** Whether an agent has its peers' entries. {@link Synchronisation#isSynchronised} returns whether it ever had them. */
+/** Up to when an agent has its peers' entries. The package lists the transitions. */
 public enum SyncState {
     /** It has started without a history, and has yet to match a peer. */
     NEW,

@@ -75,7 +75,7 @@ class JobsDecideNothingTest {
 
         swarm.running()
                 .forEach(agent ->
-                        assertTrue(agent.sync().isReady() && !agent.sync().isReturning()));
+                        assertTrue(agent.sync().isReady() && agent.sync().isCurrent()));
         swarm.put(servers, "result", "done");
         swarm.run(20 * SECOND);
         assertFalse(hasReportedSkew(swarm, servers));
@@ -179,8 +179,8 @@ class JobsDecideNothingTest {
         swarm.reboot(1, true, job);
         swarm.run(3 * SECOND);
 
-        assertTrue(swarm.agent(1).sync().isReturning());
+        assertFalse(swarm.agent(1).sync().isCurrent());
         swarm.network().heal();
-        assertTrue(swarm.until(() -> !swarm.agent(1).sync().isReturning(), 10 * SECOND));
+        assertTrue(swarm.until(() -> swarm.agent(1).sync().isCurrent(), 10 * SECOND));
     }
 }

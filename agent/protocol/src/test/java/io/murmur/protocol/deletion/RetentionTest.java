@@ -39,7 +39,7 @@ class RetentionTest {
                 visitor = swarm.join(0);
             } else if (second % period == period / 2) {
                 assertTrue(
-                        swarm.agent(visitor).sync().isSynchronised(), "a new agent is not ready in second " + second);
+                        swarm.agent(visitor).sync().hasSynchronised(), "a new agent is not ready in second " + second);
                 swarm.crash(visitor);
                 swarm.history().clear();
             }
@@ -200,14 +200,14 @@ class RetentionTest {
         int second = swarm.join(first, 1); // the two match each other at first
 
         for (int index : new int[] {first, second}) {
-            assertFalse(swarm.agent(index).sync().isSynchronised());
+            assertFalse(swarm.agent(index).sync().hasSynchronised());
         }
         assertTrue(swarm.until(
-                () -> swarm.agent(first).sync().isSynchronised()
-                        || swarm.agent(second).sync().isSynchronised(),
+                () -> swarm.agent(first).sync().hasSynchronised()
+                        || swarm.agent(second).sync().hasSynchronised(),
                 10 * SECOND));
 
-        int ready = swarm.agent(first).sync().isSynchronised() ? first : second;
+        int ready = swarm.agent(first).sync().hasSynchronised() ? first : second;
         assertEquals(3_000, swarm.agent(ready).state().size());
     }
 
@@ -218,7 +218,7 @@ class RetentionTest {
         swarm.join(0);
 
         assertTrue(swarm.until(
-                () -> swarm.running().stream().allMatch(agent -> agent.sync().isSynchronised()), 10 * SECOND));
+                () -> swarm.running().stream().allMatch(agent -> agent.sync().hasSynchronised()), 10 * SECOND));
     }
 
     /** A heap of 64 MB holds 12 MB of entries. */

@@ -130,7 +130,7 @@ class SmallAgentTest {
 
         await(swarm, () -> isReady(swarm, index), () -> {});
         assertEquals(300, count(swarm, index, "config/", 300));
-        assertTrue(swarm.agent(index).sync().isComplete());
+        assertTrue(swarm.agent(index).sync().hasAllEntries());
     }
 
     @Test
@@ -141,10 +141,10 @@ class SmallAgentTest {
         swarm.run(SECOND);
 
         assertFalse(swarm.until(
-                () -> swarm.agent(2).sync().isComplete()
-                        || swarm.agent(newcomer).sync().isSynchronised(),
+                () -> swarm.agent(2).sync().hasAllEntries()
+                        || swarm.agent(newcomer).sync().hasSynchronised(),
                 200 * SECOND));
-        assertTrue(swarm.agent(0).sync().isComplete());
+        assertTrue(swarm.agent(0).sync().hasAllEntries());
     }
 
     @Test

@@ -54,7 +54,7 @@ class StateCopyTest {
     }
 
     private void assertCatchesUp(int agent, long nanosMax) {
-        assertTrue(swarm.until(() -> swarm.agent(agent).sync().isSynchronised(), nanosMax));
+        assertTrue(swarm.until(() -> swarm.agent(agent).sync().hasSynchronised(), nanosMax));
         assertEquals(ENTRIES, swarm.agent(agent).state().size());
         assertTrue(swarm.until(swarm::agrees, 30 * SECOND));
         assertEquals(ENTRIES, swarm.agent(0).state().size());
@@ -141,7 +141,7 @@ class StateCopyTest {
         runUntilCopying(agent);
         swarm.network().only((from, to) -> from != agent && to != agent);
 
-        assertFalse(swarm.until(() -> swarm.agent(agent).sync().isSynchronised(), 120 * SECOND));
+        assertFalse(swarm.until(() -> swarm.agent(agent).sync().hasSynchronised(), 120 * SECOND));
 
         swarm.network().heal();
         assertCatchesUp(agent, 30 * SECOND);

@@ -82,7 +82,7 @@ class AwaitedMembersTest {
         swarm.reboot(0, true, 1);
 
         swarm.run(10 * SECOND);
-        assertTrue(swarm.agent(0).sync().isSynchronised());
+        assertTrue(swarm.agent(0).sync().hasSynchronised());
         assertEquals(List.of(Swarm.member(3)), swarm.agent(0).awaited());
     }
 

@@ -74,7 +74,8 @@ class EphemeralMembersTest {
                         .size());
         swarm.crash(job);
         assertTrue(swarm.until(() -> server.roster().live() == 3, 10 * SECOND));
-        assertFalse(server.sync().isAbsenceKnown());
+        assertEquals(0, server.roster().dead());
+        assertEquals(List.of(), server.awaited());
         assertEquals(List.of(), server.dead());
         int newcomer = swarm.join(0);
         swarm.run(55 * SECOND);

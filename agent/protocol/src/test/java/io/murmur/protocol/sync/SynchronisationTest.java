@@ -14,6 +14,8 @@ import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.MutableContext;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
@@ -105,10 +107,10 @@ class SynchronisationTest {
     void aNewAgentIsCurrentAndReadyOnceItHasMatchedACurrentPeer() {
         start(History.NONE);
         assertEquals(NEW, after(Input.DIFFER));
-        assertFalse(sync.isSynchronised());
+        assertFalse(sync.hasSynchronised());
 
         assertEquals(CURRENT, after(Input.MATCH_CURRENT));
-        assertTrue(sync.isSynchronised());
+        assertTrue(sync.hasSynchronised());
     }
 
     @Test
@@ -127,8 +129,18 @@ class SynchronisationTest {
         start(History.NONE);
 
         assertEquals(RETURNING, after(Input.MATCH_CURRENT, Input.MINUTE));
-        assertTrue(sync.isSynchronised());
-        assertFalse(sync.isComplete());
+        assertTrue(sync.hasSynchronised());
+        assertFalse(sync.hasAllEntries());
+    }
+
+    @Test
+    void theOnlyLastingMemberStaysCurrentWithoutAMatch() {
+        start(History.NONE);
+        local.applyClaim(Swarm.member(1).with(Member.following(0, true), Status.ALIVE));
+
+        assertEquals(CURRENT, after(Input.MATCH_CURRENT, Input.MINUTE));
+        local.applyClaim(Swarm.member(2));
+        assertEquals(RETURNING, after(Input.SECOND));
     }
 
     @Test
@@ -171,7 +183,7 @@ class SynchronisationTest {
         start(new History(until(1).periods(), Version.NEVER, true));
 
         assertEquals(INCOMPLETE, after(Input.DIFFER, Input.MINUTE));
-        assertFalse(sync.isSynchronised());
+        assertFalse(sync.hasSynchronised());
     }
 
     @Test
@@ -202,7 +214,7 @@ class SynchronisationTest {
                 refusedMillis = Long.MAX_VALUE;
             } else {
                 refusedMillis = Math.min(refusedMillis, local.wallMillis());
-                assertTrue(sync.completeMillis() <= refusedMillis && !sync.isComplete());
+                assertTrue(sync.completeMillis() <= refusedMillis && !sync.hasAllEntries());
                 assertTrue(sync.history().refused());
             }
         }

@@ -85,8 +85,8 @@ public record View(
                 flatAgentsOf(agent),
                 agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
                 agent.sync().hasState(),
-                agent.sync().isSynchronised(),
-                agent.sync().isComplete(),
+                agent.sync().hasSynchronised(),
+                agent.sync().hasAllEntries(),
                 agent.awaitsValues(),
                 agent.missingValues(),
                 agent.sync().history());
@@ -233,8 +233,8 @@ public record View(
                 && awaited == agent.awaited()
                 && savedTree.equals(savedTreeOf(agent))
                 && lifecycle == agent.lifecycle()
-                && synchronised == agent.sync().isSynchronised()
-                && complete == agent.sync().isComplete()
+                && synchronised == agent.sync().hasSynchronised()
+                && complete == agent.sync().hasAllEntries()
                 && awaitsValues == agent.awaitsValues()
                 && missing == agent.missingValues()
                 && history.heardVersion() == agent.sync().heardVersion()
