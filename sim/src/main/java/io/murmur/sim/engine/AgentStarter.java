@@ -10,7 +10,6 @@ import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
-import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
@@ -23,7 +22,6 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.sync.History;
 import io.murmur.sim.facts.FactEntries;
 import io.murmur.sim.facts.FactEntries.Fact;
-import io.murmur.sim.interning.SharedTools;
 import io.murmur.sim.program.Voters;
 import io.murmur.sim.snapshot.ObjectGraph;
 import io.murmur.sim.store.InMemoryElectionStore;
@@ -32,7 +30,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a swarm's agents: the initial ones, those that join and those that restart. */
@@ -43,6 +40,7 @@ final class AgentStarter {
     /** The latest version of a fact that is in place at the start: a minute earlier. */
     private static final long FACTS_VERSION = Version.of(Swarm.EPOCH_NANOS / 1_000_000 - 60_000, 0);
 
+    private final Environment environment;
     private final Plan plan;
     private final AgentFactory factory;
     private final Population population;
@@ -57,9 +55,7 @@ final class AgentStarter {
     /** The election stores of restarted agents, by agent index. Agents that never restart need none. */
     private final Map<Integer, InMemoryElectionStore> restartedStores = new HashMap<>();
 
-    private final Disks disks = new Disks();
-    /** The election store of agents that have never restarted, by shard. */
-    private final Map<Integer, ElectionStore> stores = new HashMap<>();
+    private final Disks disks;
 
     /** Interns equal values for as long as an agent references them. */
     private static final class WeakInterner implements ValueInterner {
@@ -72,11 +68,13 @@ final class AgentStarter {
         }
     }
 
-    AgentStarter(Plan plan, Population population, IdealSigner seals) {
-        this.plan = plan;
+    AgentStarter(Environment environment) {
+        this.environment = environment;
+        this.plan = environment.plan;
         this.factory = plan.factory();
-        this.population = population;
-        this.seals = seals;
+        this.population = environment.population;
+        this.seals = environment.seals;
+        this.disks = environment.disks;
         this.empty = State.empty(plan.settings().limits());
         this.voters = plan.voters();
         this.initial = voters == null
@@ -93,25 +91,17 @@ final class AgentStarter {
         return interner;
     }
 
-    /** Gives each shard the toolkit and signer that its agents share. */
-    void equip(Shard[] shards) {
-        SharedTools tools = new SharedTools(plan.capacity(), plan.settings().limits());
-        for (Shard shard : shards) {
-            stores.put(shard.index(), disks.wrap(ElectionStore.FORGETFUL, shard));
-            Signer signer = content -> seals.seal(population.id(shard.current()), content);
-            shard.equip(tools.forShard(seals.copy()), signer, disks);
-        }
-    }
-
     /** Registers the objects that a checkpoint omits, because a swarm with the same plan creates its own. */
     void registerExternals(Shard[] shards, ObjectGraph graph) {
         List<Object> shared = new ArrayList<>(
                 List.of(plan, plan.conditions(), population, seals, interner, disks, this, ElectionStore.FORGETFUL));
+        shared.add(environment);
         components(plan.settings(), shared);
         components(factory, shared);
         for (Shard shard : shards) {
-            shared.addAll(List.of(shard, shard.signer(), store(shard)));
-            components(shard.tools(), shared);
+            ShardHost host = shard.host();
+            shared.addAll(List.of(shard, host, host.signer(), host.electionStore()));
+            components(host.tools(), shared);
         }
         shared.forEach(graph::registerExternal);
     }
@@ -154,11 +144,6 @@ final class AgentStarter {
                 : new FormedTree(population, hierarchy, GroupLayout.of(plan.agents()), plan.start());
     }
 
-    /** Returns the election store of a shard's initial agents. */
-    private ElectionStore store(Shard shard) {
-        return Objects.requireNonNull(stores.get(shard.index()));
-    }
-
     Disks disks() {
         return disks;
     }
@@ -179,6 +164,7 @@ final class AgentStarter {
      */
     @SuppressWarnings("ReferenceEquality") // the agents of a group share one roster
     void populate(Shard shard, @Nullable FormedTree formed, Roster all, long nowNanos) {
+        ShardHost host = shard.host();
         boolean atRest = plan.start() == Plan.Start.AT_REST;
         Roster last = null;
         State state = initial;
@@ -186,15 +172,15 @@ final class AgentStarter {
             int index = shard.first() + local;
             Roster roster = formed == null ? all : formed.roster(index);
             state = atRest && formed != null && roster != last
-                    ? factsOf(roster, shard.tools().hasher())
+                    ? factsOf(roster, host.tools().hasher())
                     : state;
             last = roster;
             Extension.Factory extension =
-                    extension(index, formed == null ? KnownTree.NONE : formed.view(index), store(shard));
+                    extension(index, formed == null ? KnownTree.NONE : formed.view(index), host.electionStore());
             long version = state.size() == 0 ? Version.NEVER : FACTS_VERSION;
             shard.install(local, agent(shard, index, 0, version, roster, state, extension));
-            shard.execute(local, nowNanos, agent -> {
-                shard.checkAddress(null);
+            shard.loop().execute(local, nowNanos, agent -> {
+                shard.network().routing().checkAddress(shard, null);
                 if (!atRest) {
                     agent.start(nowNanos, NO_SEEDS);
                 } else if (formed == null) {
@@ -242,7 +228,7 @@ final class AgentStarter {
     Agent next(Shard shard, int index, Disks.@Nullable Saved disk) {
         boolean ephemeral = index >= plan.lasting() && plan.jobs().ephemeral();
         long incarnation = disk == null ? Member.following(-1, ephemeral) : Member.following(disk.incarnation());
-        ElectionStore store = disk == null ? store(shard) : disks.wrap(store(index, disk), shard);
+        ElectionStore store = disk == null ? shard.host().electionStore() : disks.wrap(store(index, disk), shard);
         Agent agent = agent(
                 shard,
                 index,
@@ -268,7 +254,7 @@ final class AgentStarter {
             Extension.Factory extension) {
         Identity identity = new Identity(
                 population.member(index, incarnation),
-                shard.signer(),
+                shard.host().signer(),
                 population.randomSeed(index, incarnation),
                 lastVersion);
         Settings own = plan.limitsByAgent().isEmpty() && plan.jobs().entries() == 0
@@ -277,7 +263,7 @@ final class AgentStarter {
         State limited = state.limits().equals(own.limits())
                 ? state
                 : State.empty(own.limits()).join(state);
-        Agent agent = new Agent(identity, own, shard, shard.tools(), roster, limited, empty, extension);
+        Agent agent = new Agent(identity, own, shard.host(), shard.host().tools(), roster, limited, empty, extension);
         if (plan.swarmCapacity() != null) {
             agent.capacity(0, plan.swarmCapacity());
         }

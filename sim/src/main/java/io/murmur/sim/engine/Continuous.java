@@ -78,8 +78,7 @@ final class Continuous implements Timing {
 
     /** Returns whether a shard has timers in this step, or a machine with work. */
     private boolean isBusy(Shard shard) {
-        Machines machines = shard.machines();
-        return shard.timers().isDue(step) || (machines != null && !machines.isIdle());
+        return shard.loop().timers().isDue(step) || !shard.machines().isIdle();
     }
 
     /** Runs a shard's inputs of this step. A step is short, so its cost must not depend on the number of agents. */
@@ -101,28 +100,25 @@ final class Continuous implements Timing {
                 timersLoaded = prefetcher.due(shard, agenda, timer);
             }
             int recordsEnd = inbox.open(record, local);
-            timer = shard.pending().open(agenda, timer, local);
-            runAgent(shard, local, inbox, record, recordsEnd);
+            timer = shard.loop().pending().open(agenda, timer, local);
+            runAgent(shard.loop(), local, inbox, record, recordsEnd);
             record = recordsEnd;
         }
-        Machines machines = shard.machines();
-        if (machines != null) {
-            machines.run(shard, nowNanos(), nowNanos() + stepNanos);
-        }
+        shard.machines().run(shard, nowNanos(), nowNanos() + stepNanos);
     }
 
     /** Processes one agent's datagrams and pending timers in time order. Timers win ties. */
-    private void runAgent(Shard shard, int local, ShardInbox inbox, int first, int end) {
-        PendingTimers timers = shard.pending();
+    private void runAgent(EventLoop loop, int local, ShardInbox inbox, int first, int end) {
+        PendingTimers timers = loop.pending();
         int record = first;
         while (record < end || !timers.isEmpty()) {
             if (record < end && (timers.isEmpty() || inbox.time(record) < timers.time())) {
-                shard.deliver(local, record, nowNanos() + inbox.time(record));
+                loop.onPacket(local, inbox, record, nowNanos() + inbox.time(record));
                 record++;
             } else {
                 long now = nowNanos() + timers.time();
-                int agent = timers.agent();
-                shard.fire(agent, timers.pop(), now);
+                int owner = timers.owner();
+                loop.onTimer(owner, timers.pop(), now);
             }
         }
         timers.close();
@@ -148,21 +144,21 @@ final class Continuous implements Timing {
         long at = Math.max(of.nowNanos(), nowNanos()) - startNanos + delayNanos;
         long due = at / stepNanos;
         int time = (int) (at % stepNanos);
-        if (due == step && of.pending().isOpen()) {
-            of.pending().add(of.timerAgent(), token, time);
-        } else if (due == step && of.machines() != null && of.machines().isHandling()) {
-            of.fire(of.timerAgent(), token, startNanos + at);
+        EventLoop loop = of.loop();
+        if (due == step && loop.pending().isOpen()) {
+            loop.pending().add(loop.timerOwner(), token, time);
+        } else if (due == step && of.machines().isHandling()) {
+            loop.onTimer(loop.timerOwner(), token, startNanos + at); // the wheel has already given up this step
         } else {
-            of.addTimer(due, token, time);
+            loop.timers().add(due, loop.timerOwner(), token, time);
         }
     }
 
     @Override
-    public void send(Shard from, int receiver, Packet datagram, long waitNanos) {
-        long randomBits = conditions.randomBits(from.current(), from.sequence());
+    public boolean send(Shard from, int receiver, Packet datagram, long waitNanos) {
+        long randomBits = conditions.randomBits(from.current(), from.network().sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
-            from.lose(receiver);
-            return;
+            return false;
         }
         post(
                 from,
@@ -176,6 +172,7 @@ final class Continuous implements Timing {
                     datagram,
                     waitNanos + conditions.latencyNanos(randomBits, from.current(), receiver, true));
         }
+        return true;
     }
 
     private void post(Shard from, int receiver, Packet datagram, long latencyNanos) {

@@ -4,14 +4,17 @@ import java.util.List;
 
 /** Observes the datagrams of one shard's agents. Called on the thread that is processing the shard. */
 public interface DatagramSink {
+    /** Ignores all datagrams. */
+    DatagramSink NONE = new DatagramSink() {};
+
     /** Called when an agent sends a datagram, whether or not it will arrive. */
-    void sent(int sender, int bytes);
+    default void sent(int sender, int bytes) {}
 
     /** Called when the network drops a datagram. */
-    void lost(int sender, int receiver, long nowNanos);
+    default void lost(int sender, int receiver, long nowNanos) {}
 
     /** Called when an agent receives a datagram. */
-    void received(int receiver, int bytes);
+    default void received(int receiver, int bytes) {}
 
     /** Returns a sink that forwards to all of {@code sinks}. */
     static DatagramSink all(List<DatagramSink> sinks) {

@@ -8,7 +8,7 @@ import java.util.Arrays;
  */
 final class DueTimers {
     private int[] starts = new int[64];
-    private int[] agents = new int[64];
+    private int[] owners = new int[64];
     private long[] tokens = new long[64];
     private int[] times = new int[64];
     private long[] order = new long[64];
@@ -16,7 +16,7 @@ final class DueTimers {
 
     /** Replaces the contents with a shard's timers of a step. */
     void gather(Shard shard, long step) {
-        TimingWheel.Slot due = shard.timers().drain(step);
+        TimingWheel.Slot due = shard.loop().timers().drain(step);
         reserve(due == null ? 0 : due.size());
         if (due == null) {
             return;
@@ -26,7 +26,7 @@ final class DueTimers {
         } else {
             sortByCounting(due, shard.count());
         }
-        shard.timers().recycle(due);
+        shard.loop().timers().recycle(due);
     }
 
     private void sortByCounting(TimingWheel.Slot due, int capacity) {
@@ -35,22 +35,22 @@ final class DueTimers {
         }
         Arrays.fill(starts, 0, capacity + 1, 0);
         for (int i = 0; i < size; i++) {
-            starts[Shard.localIndex(due.agent(i)) + 1]++;
+            starts[EventLoop.localIndex(due.owner(i)) + 1]++;
         }
         for (int i = 0; i < capacity; i++) {
             starts[i + 1] += starts[i];
         }
         for (int i = 0; i < size; i++) {
-            copy(due, i, starts[Shard.localIndex(due.agent(i))]++);
+            copy(due, i, starts[EventLoop.localIndex(due.owner(i))]++);
         }
     }
 
     private void sortByComparing(TimingWheel.Slot due) {
         if (order.length < size) {
-            order = new long[agents.length];
+            order = new long[owners.length];
         }
         for (int i = 0; i < size; i++) {
-            order[i] = (long) Shard.localIndex(due.agent(i)) << Integer.SIZE | i;
+            order[i] = (long) EventLoop.localIndex(due.owner(i)) << Integer.SIZE | i;
         }
         Arrays.sort(order, 0, size);
         for (int at = 0; at < size; at++) {
@@ -60,30 +60,30 @@ final class DueTimers {
 
     private void reserve(int count) {
         size = count;
-        if (agents.length < size) {
-            agents = new int[2 * size];
+        if (owners.length < size) {
+            owners = new int[2 * size];
             tokens = new long[2 * size];
             times = new int[2 * size];
         }
     }
 
     private void copy(TimingWheel.Slot due, int from, int to) {
-        agents[to] = due.agent(from);
+        owners[to] = due.owner(from);
         tokens[to] = due.token(from);
         times[to] = due.time(from);
     }
 
     /** Returns the local index of a timer's agent, or {@link Integer#MAX_VALUE} after the last timer. */
     int local(int index) {
-        return index < size ? Shard.localIndex(agents[index]) : Integer.MAX_VALUE;
+        return index < size ? EventLoop.localIndex(owners[index]) : Integer.MAX_VALUE;
     }
 
     int size() {
         return size;
     }
 
-    int agent(int index) {
-        return agents[index];
+    int owner(int index) {
+        return owners[index];
     }
 
     long token(int index) {

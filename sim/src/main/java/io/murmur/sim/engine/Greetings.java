@@ -13,7 +13,7 @@ import java.util.Map;
  * The greetings of a shard's agents on {@link Machines}. Hello and response are packets that wait for a core, so late
  * agents greet slowly. The confirm travels with the datagrams that have waited. The limits are those of a real agent.
  */
-final class Greetings {
+final class Greetings implements KeyExchange {
     private static final int WAITING_MAX = 64;
     private static final long TIMEOUT_NANOS = 2_000_000_000L;
     private static final long HELLO_INTERVAL_NANOS = 100_000_000L;
@@ -42,47 +42,50 @@ final class Greetings {
         posted = new int[agents];
     }
 
-    static boolean isGreeting(byte[] bytes, int length) {
-        return length >= Long.BYTES && DatagramLayout.u64(bytes, 0) == MARK;
-    }
-
-    int posted(int local) {
+    @Override
+    public int overhead(int local) {
         return posted[local];
     }
 
-    /** Discards the datagrams of an agent that has stopped. */
-    void discard(int agent) {
+    @Override
+    public void discard(int agent) {
         backlogs.remove(agent);
     }
 
-    /** Holds a datagram of the current agent back until it has a key for the peer. */
-    void await(Shard shard, int peer, Bytes datagram) {
+    @Override
+    public void greetAndSend(Shard shard, int peer, Packet packet) {
         Backlog backlog = backlogs.computeIfAbsent(shard.current(), _ -> new HashMap<>())
                 .computeIfAbsent(peer, _ -> new Backlog());
         if (backlog.datagrams.size() == WAITING_MAX) {
             backlog.datagrams.remove();
         }
-        backlog.datagrams.add(new Waiting(shard.nowNanos(), datagram));
+        backlog.datagrams.add(new Waiting(shard.nowNanos(), Bytes.copyOf(packet.bytes, packet.offset, packet.length)));
         if (shard.nowNanos() - backlog.helloNanos >= HELLO_INTERVAL_NANOS) {
             backlog.helloNanos = shard.nowNanos();
             greet(shard, peer, PairKeys.HELLO_BYTES);
         }
     }
 
-    /** Handles a greeting for the current agent. */
-    void receive(Shard shard, int peer, int length) {
+    @Override
+    public boolean receive(Shard shard, int peer, byte[] packet, int length) {
+        if (length < Long.BYTES || DatagramLayout.u64(packet, 0) != MARK) {
+            return false;
+        }
         if (length == PairKeys.HELLO_BYTES) {
-            if (shard.lagNanos() < HELLO_LAG_NANOS_MAX) {
+            if (shard.loop().lagNanos() < HELLO_LAG_NANOS_MAX) {
                 greet(shard, peer, PairKeys.RESPONSE_BYTES);
             }
         } else if (backlogs.getOrDefault(shard.current(), Map.of()).containsKey(peer)) {
             shard.counters().greeting(PairKeys.CONFIRM_BYTES);
-            shard.pair(peer);
+            shard.network().pair(peer);
         }
+        return true;
     }
 
     /** Sends the datagrams that have waited for the current agent's new key. */
-    void release(Shard shard, int peer) {
+    @Override
+    public void onNewKey(Shard shard, int peer) {
+        shard.machines().chargeGreeting();
         Map<Integer, Backlog> own = backlogs.get(shard.current());
         Backlog backlog = own == null ? null : own.remove(peer);
         if (backlog == null) {
@@ -103,7 +106,7 @@ final class Greetings {
     }
 
     private void post(Shard shard, int peer, byte[] bytes, int length) {
-        posted[shard.current() - shard.first()]++;
-        shard.postAtOnce(peer, bytes, length);
+        posted[shard.currentLocal()]++;
+        shard.network().postAtOnce(peer, bytes, length);
     }
 }

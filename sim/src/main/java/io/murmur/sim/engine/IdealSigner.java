@@ -2,9 +2,11 @@ package io.murmur.sim.engine;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.protocol.host.Verifier;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,15 @@ final class IdealSigner implements Verifier {
             bytes[i] = (byte) (chain >>> (8 * (i % Long.BYTES)));
         }
         return bytes;
+    }
+
+    /** Signs a statement. The seal is padded, because a deployed agent's signature includes its public key. */
+    Bytes sign(long signer, Hash statement) {
+        return Bytes.of(Arrays.copyOf(seal(signer, statement), ElectionMessage.SIGNATURE_BYTES_MAX));
+    }
+
+    boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return signature.equals(sign(signer, statement));
     }
 
     private static long word(byte[] bytes, int index) {

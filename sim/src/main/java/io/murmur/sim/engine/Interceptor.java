@@ -30,7 +30,7 @@ public interface Interceptor {
     /** The agent's access to the network and to its own key. Valid during one call. */
     final class Port {
         /** The maximum size of a datagram. */
-        public static final int DATAGRAM_BYTES_MAX = Shard.DATAGRAM_BYTES_MAX;
+        public static final int DATAGRAM_BYTES_MAX = Packet.DATAGRAM_BYTES_MAX;
 
         private final Shard shard;
         private final Agent agent;
@@ -38,14 +38,15 @@ public interface Interceptor {
         /** The destination of the datagram that is intercepted, whose route an altered copy keeps. */
         private final @Nullable Endpoint intended;
 
-        Port(Shard shard, Agent agent) {
-            this(shard, agent, null);
+        /** Opens a port for the shard's current agent. */
+        Port(Shard shard) {
+            this(shard, null);
         }
 
-        Port(Shard shard, Agent agent, @Nullable Endpoint intended) {
+        Port(Shard shard, @Nullable Endpoint intended) {
             this.intended = intended;
             this.shard = shard;
-            this.agent = agent;
+            this.agent = shard.currentAgent();
         }
 
         public Agent agent() {
@@ -58,22 +59,22 @@ public interface Interceptor {
 
         /** Returns how long the current input has waited, as the agent sees it. */
         long lagNanos() {
-            return shard.lagNanos();
+            return shard.loop().lagNanos();
         }
 
         /** Returns how many datagrams the agent has sent so far. */
         public int sequence() {
-            return shard.sequence();
+            return shard.network().sequence();
         }
 
         /** Sends a datagram from the agent's address, regardless of its send limit. */
         public void send(Address to, DatagramWriter datagram) {
-            shard.transmit(intended != null && intended.address().equals(to) ? intended : to, datagram);
+            shard.network().transmit(intended != null && intended.address().equals(to) ? intended : to, datagram);
         }
 
         /** Signs a statement in the agent's own name. */
         public Bytes sign(Hash statement) {
-            return shard.sign(statement);
+            return shard.host().sign(statement);
         }
 
         /** Counts a datagram that was forged, altered or withheld. */

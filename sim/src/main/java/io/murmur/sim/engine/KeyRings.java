@@ -6,18 +6,27 @@ import java.util.List;
 
 /**
  * The numbers of each agent's swarm keys, primary first, which decide whether it can decrypt a datagram. Rings change
- * only between intervals.
+ * only between intervals. Until they are enabled, all agents share a key.
  */
 public final class KeyRings {
     /** Empty for an agent that has not started. */
-    private final List<List<Integer>> rings;
+    private final List<List<Integer>> rings = new ArrayList<>();
 
     /** Any thread may set an element, and none clears one during an interval. */
-    private final boolean[] mismatched;
+    private boolean[] mismatched = {};
 
-    KeyRings(int capacity) {
-        rings = new ArrayList<>(Collections.nCopies(capacity, List.of()));
-        mismatched = new boolean[capacity];
+    KeyRings() {}
+
+    /** Gives each agent an empty ring, unless they have rings already. */
+    void enable(int capacity) {
+        if (!areEnabled()) {
+            rings.addAll(Collections.nCopies(capacity, List.of()));
+            mismatched = new boolean[capacity];
+        }
+    }
+
+    private boolean areEnabled() {
+        return mismatched.length > 0;
     }
 
     public List<Integer> get(int agent) {
@@ -37,7 +46,10 @@ public final class KeyRings {
 
     /** A sender copies a datagram under all its keys unless the receiver uses its primary, so any common key will do. */
     boolean shareKey(int one, int other) {
-        return get(one).isEmpty() || get(other).isEmpty() || !Collections.disjoint(get(one), get(other));
+        return !areEnabled()
+                || get(one).isEmpty()
+                || get(other).isEmpty()
+                || !Collections.disjoint(get(one), get(other));
     }
 
     boolean decrypts(int sender, int receiver) {

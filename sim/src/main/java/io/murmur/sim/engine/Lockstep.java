@@ -141,7 +141,7 @@ final class Lockstep implements Timing {
     private static int fire(Shard shard, DueTimers agenda, int from, long now) {
         int to = shard.worker().prefetcher.due(shard, agenda, from);
         for (int timer = from; timer < to; timer++) {
-            shard.fire(agenda.agent(timer), agenda.token(timer), now);
+            shard.loop().onTimer(agenda.owner(timer), agenda.token(timer), now);
         }
         return to;
     }
@@ -161,7 +161,7 @@ final class Lockstep implements Timing {
         while (record < to) {
             int local = inbox.receiver(record);
             for (int end = inbox.open(record, local); record < end; record++) {
-                shard.deliver(local, record, now);
+                shard.loop().onPacket(local, inbox, record, now);
             }
         }
         return record;
@@ -170,25 +170,26 @@ final class Lockstep implements Timing {
     @Override
     public void schedule(Shard of, long delayNanos, long token) {
         long base = betweenRounds ? round - 1 : round;
-        of.addTimer(base + Math.max(1, (delayNanos + intervalNanos / 2) / intervalNanos), token, 0);
+        long due = base + Math.max(1, (delayNanos + intervalNanos / 2) / intervalNanos);
+        of.loop().timers().add(due, of.loop().timerOwner(), token, 0);
     }
 
     /** Ignores the wait: like any exchange, a handshake completes within its round. */
     @Override
-    public void send(Shard from, int receiver, Packet datagram, long waitNanos) {
+    public boolean send(Shard from, int receiver, Packet datagram, long waitNanos) {
         if (clear) {
             post(from, receiver, datagram, false);
-            return;
+            return true;
         }
-        long randomBits = conditions.randomBits(from.current(), from.sequence());
+        long randomBits = conditions.randomBits(from.current(), from.network().sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
-            from.lose(receiver);
-            return;
+            return false;
         }
         post(from, receiver, datagram, conditions.delays(randomBits, false));
         if (conditions.duplicates(randomBits)) {
             post(from, receiver, datagram, conditions.delays(randomBits, true));
         }
+        return true;
     }
 
     /**

@@ -90,7 +90,7 @@ final class Machine {
     private void dispatch(Machines machines, Shard shard, long now) {
         while (running.size() < cores && !waiting.isEmpty()) {
             AgentThread thread = waiting.remove();
-            thread.awake = thread.hasInput() && !shard.paused(thread.local);
+            thread.awake = thread.hasInput() && !shard.loop().paused().isPaused(thread.local);
             if (thread.awake) {
                 virtualNanos = Math.max(virtualNanos, thread.virtualNanos);
                 long busyNanos = machines.handle(shard, thread, now, 1 - taken);

@@ -7,16 +7,16 @@ import java.util.List;
 /**
  * The machines of a shard. Every timer and datagram waits here for a core, and is charged its CPU time. No machine
  * spans two shards, so results do not depend on the number of threads.
+ *
+ * <p>If CPU is unlimited, there are no machines: no input is added, and every charge is free.
  */
 final class Machines {
     private static final double NANOS_PER_MICRO = 1e3;
 
-    final Greetings greetings;
-    final TenureLog tenures = new TenureLog();
-
     private final MachinePlan plan;
     private final Machine[] machines;
     private final AgentThread[] threads;
+    private final TenureLog tenures = new TenureLog();
     /** The machines with work. A step is short, so its cost must not depend on the number of machines. */
     private final List<Machine> active = new ArrayList<>();
 
@@ -28,11 +28,14 @@ final class Machines {
 
     Machines(MachinePlan plan, int agents) {
         this.plan = plan;
-        greetings = new Greetings(agents);
-        machines = new Machine[Math.ceilDiv(agents, plan.agents())];
+        machines = new Machine[plan.isSet() ? Math.ceilDiv(agents, plan.agents()) : 0];
         Arrays.setAll(machines, _ -> new Machine(plan.cores(), plan.sharedLoops()));
-        threads = new AgentThread[agents];
+        threads = new AgentThread[plan.isSet() ? agents : 0];
         Arrays.setAll(threads, AgentThread::new);
+    }
+
+    boolean exist() {
+        return machines.length > 0;
     }
 
     /** Adds an input that arrives in the current step. */
@@ -42,16 +45,30 @@ final class Machines {
 
     /** Lets an agent that was paused compete for a core again. */
     void resume(int local) {
-        activate(local).wake(threads[local]);
+        if (exist()) {
+            activate(local).wake(threads[local]);
+        }
     }
 
     /** Discards the inputs of an agent that has stopped. */
     void discard(int local) {
-        threads[local].clear();
+        if (exist()) {
+            threads[local].clear();
+        }
+    }
+
+    /** Records what a command has changed. It takes no CPU time, but may start or end a tenure. */
+    void onCommand(Shard shard, int local, long nowNanos) {
+        if (exist()) {
+            tenures.update(shard, local, nowNanos);
+        }
     }
 
     /** Sets the fraction of each core that other work takes on an agent's machine. */
     void take(int local, double share) {
+        if (!exist()) {
+            throw new IllegalStateException("there are no machines");
+        }
         machines[local / plan.agents()].taken = share;
     }
 
@@ -70,6 +87,9 @@ final class Machines {
 
     /** Runs one step, after its inputs have been added. */
     void run(Shard shard, long fromNanos, long untilNanos) {
+        if (isIdle()) {
+            return; // saves an iterator in each step
+        }
         for (Machine machine : active) {
             machine.active = machine.run(this, shard, fromNanos, untilNanos);
         }
@@ -92,7 +112,7 @@ final class Machines {
         spentMicros = input instanceof WaitingInput.Timer ? plan.timerMicros() : plan.receiveMicros();
         spentMicros += thread.warm ? 0 : plan.wakeMicros();
         tenures.update(shard, thread.local, nowNanos);
-        shard.handle(thread.local, input, nowNanos);
+        shard.loop().runWaiting(thread.local, input, nowNanos);
         tenures.update(shard, thread.local, nowNanos);
         long busyNanos = spentNanos();
         scale = 0;
@@ -107,6 +127,9 @@ final class Machines {
 
     /** Charges the current input for a datagram. Returns how long after the start of the input it is sent. */
     long chargeSend() {
+        if (!isHandling()) {
+            return 0;
+        }
         spentMicros += plan.sendMicros();
         return spentNanos();
     }
@@ -123,6 +146,11 @@ final class Machines {
 
     private long spentNanos() {
         return (long) (spentMicros * scale);
+    }
+
+    /** Returns when agents could act as leaders, since the previous call. */
+    List<Tenure> takeTenures(Shard shard, long nowNanos) {
+        return tenures.take(shard, nowNanos);
     }
 
     /** Returns the load since the previous call. */

@@ -43,7 +43,7 @@ final class Outbox {
                 receiver,
                 timeNanos,
                 from.current(),
-                from.sequence(),
+                from.network().sequence(),
                 datagram.bytes,
                 datagram.offset,
                 datagram.length);
@@ -99,7 +99,7 @@ final class Outbox {
     private void copy(int slot, int target, List<InFlight> into) {
         DatagramQueue queue = queue(slot, target);
         if (queue != null) {
-            byte[] bytes = new byte[ShardPaths.PACKET_BYTES_MAX];
+            byte[] bytes = new byte[Packet.BYTES_MAX];
             queue.forEach(ticket -> {
                 byte[] slab = DatagramQueue.slab(pool, ticket);
                 int at = DatagramQueue.at(ticket);

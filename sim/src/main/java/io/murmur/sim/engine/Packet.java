@@ -1,7 +1,14 @@
 package io.murmur.sim.engine;
 
-/** The bytes that an agent is passing to the network. Each shard reuses one instance. */
+import io.murmur.protocol.wire.DatagramLayout;
+
+/** A datagram for the next hop, with what its {@link Routing} adds. Each shard reuses one instance. */
 final class Packet {
+    /** The maximum datagram size, as at a deployed agent with the default MTU. */
+    static final int DATAGRAM_BYTES_MAX = DatagramLayout.DATAGRAM_BYTES;
+
+    static final int BYTES_MAX = DATAGRAM_BYTES_MAX + PathRouting.TRAILER_BYTES;
+
     byte[] bytes = {};
     int offset;
     int length;

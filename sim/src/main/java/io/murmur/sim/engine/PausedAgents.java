@@ -1,12 +1,10 @@
 package io.murmur.sim.engine;
 
-import io.murmur.protocol.agent.Agent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * A shard's paused agents and their buffered inputs. Timers are always buffered. A busy machine buffers datagrams up to
@@ -28,18 +26,22 @@ final class PausedAgents {
         }
     }
 
-    /** Pauses an agent, unless it is already paused. */
+    /**
+     * Pauses an agent, unless it is already paused.
+     *
+     * @param reachable whether its datagrams are buffered rather than dropped
+     */
     void pause(int local, boolean reachable) {
         paused.putIfAbsent(local, new Paused(reachable));
     }
 
     boolean isPaused(int local) {
-        return paused.containsKey(local);
+        return !paused.isEmpty() && paused.containsKey(local); // a lookup would box the index of every input
     }
 
     /** Returns whether an agent is paused and unreachable. */
     boolean isSuspended(int local) {
-        Paused agent = paused.get(local);
+        Paused agent = paused.isEmpty() ? null : paused.get(local);
         return agent != null && !agent.reachable;
     }
 
@@ -55,18 +57,9 @@ final class PausedAgents {
         }
     }
 
-    /** Ends an agent's pause, and discards its buffered inputs. */
-    void discard(int local) {
-        paused.remove(local);
-    }
-
-    /** Resumes an agent if it is paused: runs a command, then delivers its buffered inputs in arrival order. */
-    void resume(Shard shard, int local, long now, Consumer<Agent> onResume) {
+    /** Ends an agent's pause, if any. Returns its buffered inputs in the order of their arrival. */
+    List<WaitingInput> remove(int local) {
         Paused was = paused.remove(local);
-        if (was == null) {
-            return;
-        }
-        shard.execute(local, now, onResume);
-        was.inputs.forEach(input -> shard.handle(local, input, now));
+        return was == null ? List.of() : was.inputs;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * scheduled during it. There are rarely more than a few.
  */
 final class PendingTimers {
-    private int[] agents = new int[8];
+    private int[] owners = new int[8];
     private long[] tokens = new long[8];
     private int[] times = new int[8];
     private int size;
@@ -19,7 +19,7 @@ final class PendingTimers {
         open = true;
         int next = first;
         for (; agenda.local(next) == local; next++) {
-            add(agenda.agent(next), agenda.token(next), agenda.time(next));
+            add(agenda.owner(next), agenda.token(next), agenda.time(next));
         }
         return next;
     }
@@ -35,19 +35,19 @@ final class PendingTimers {
     }
 
     /** Adds a timer, which fires after others with the same time. */
-    void add(int agent, long token, int time) {
-        if (size == agents.length) {
-            agents = Arrays.copyOf(agents, 2 * size);
+    void add(int owner, long token, int time) {
+        if (size == owners.length) {
+            owners = Arrays.copyOf(owners, 2 * size);
             tokens = Arrays.copyOf(tokens, 2 * size);
             times = Arrays.copyOf(times, 2 * size);
         }
         int at = size++;
         while (at > 0 && times[at - 1] <= time) {
-            agents[at] = agents[at - 1];
+            owners[at] = owners[at - 1];
             tokens[at] = tokens[at - 1];
             times[at] = times[--at];
         }
-        agents[at] = agent;
+        owners[at] = owner;
         tokens[at] = token;
         times[at] = time;
     }
@@ -56,8 +56,8 @@ final class PendingTimers {
         return size == 0;
     }
 
-    int agent() {
-        return agents[size - 1];
+    int owner() {
+        return owners[size - 1];
     }
 
     int time() {

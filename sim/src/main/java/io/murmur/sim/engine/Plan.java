@@ -172,12 +172,11 @@ public record Plan(
                 >= Math.ceilDiv(agents, GroupLayout.of(agents).groups());
     }
 
-    /** Returns the pair keys of some consecutive agents, or null if agents use none. */
-    @Nullable
+    /** Returns the pair keys of some consecutive agents. */
     PairKeys pairKeys(int first, int count) {
         int groups =
                 hierarchy == null || agents == 0 ? 0 : GroupLayout.of(agents).groups();
-        return pairsMax == 0 ? null : new PairKeys(seed, first, count, agents, groups, pairsMax);
+        return new PairKeys(seed, first, count, agents, groups, pairsMax);
     }
 
     /** Returns the voter set, or null if the agents do not vote. */

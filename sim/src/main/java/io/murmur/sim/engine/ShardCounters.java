@@ -36,13 +36,18 @@ final class ShardCounters {
         fingerprint += mix((long) receiver << 32 | sender, content);
     }
 
-    /** Counts the greetings of a handshake among the datagrams sent. Returns whether it completed. */
-    boolean handshake(PairKeys.Handshake handshake) {
+    void sent(int family, int length) {
+        sent++;
+        families[family]++;
+        bytesSent += length;
+    }
+
+    /** Counts the greetings of a handshake among the datagrams sent. */
+    void handshake(PairKeys.Handshake handshake) {
         sent += handshake.datagrams();
         bytesSent += handshake.bytes();
         greetings += handshake.datagrams();
         greetingBytes += handshake.bytes();
-        return handshake.completed();
     }
 
     void greeting(int bytes) {

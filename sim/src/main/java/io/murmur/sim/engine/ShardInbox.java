@@ -17,7 +17,7 @@ final class ShardInbox {
     private int[] starts = new int[0];
     private int size;
     private final LongConsumer add = this::add;
-    private final byte[] datagram = new byte[ShardPaths.PACKET_BYTES_MAX];
+    private final byte[] datagram = new byte[Packet.BYTES_MAX];
 
     @SuppressWarnings("UnusedVariable") // stops the JIT from eliminating the reads
     private int blackhole;

@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -51,14 +50,8 @@ public final class Swarm implements AutoCloseable {
     private final Shard[] shards;
     private final WorkerPool workers;
     private final Timing timing;
-    private final IdealSigner seals;
+    private final Environment environment;
     private final AgentStarter starter;
-
-    /** Null unless datagrams are timestamped. */
-    private @Nullable Clocks clocks;
-
-    /** Null unless the swarm rotates its key. */
-    private @Nullable KeyRings rings;
 
     private BitSet dishonest = new BitSet();
     private NetworkConditions conditions;
@@ -82,16 +75,15 @@ public final class Swarm implements AutoCloseable {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
             case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan);
         };
+        environment = new Environment(plan, population, timing, new IdealSigner(mix(plan.seed(), 0x5EA1)));
         shards = new Shard[layout.shards()];
         workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, layout, timing.slots());
         for (int i = 0; i < shards.length; i++) {
             EventSink sink = sinks.open(layout.first(i), layout.count(i));
-            shards[i] = new Shard(plan, population, i, timing, sink, workers.caller());
+            shards[i] = new Shard(environment, i, sink, workers.caller());
         }
         timing.attach(workers);
-        seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
-        starter = new AgentStarter(plan, population, seals);
-        starter.equip(shards);
+        starter = new AgentStarter(environment);
     }
 
     /** Creates a swarm and starts its initial agents. */
@@ -135,10 +127,10 @@ public final class Swarm implements AutoCloseable {
     /** Stores a large value at a running agent, and returns the reference to write, or null if it does not fit. */
     public EntryDraft.@Nullable LargeValue store(int index, Bytes value) {
         Shard shard = shardOf(index);
-        Hash content = shard.tools().hasher().value(value.toArray(), 0, value.length());
+        Hash content = shard.host().tools().hasher().value(value.toArray(), 0, value.length());
         command(index, agent -> {
             shard.contents().makeRoom(index, value.length(), agent::refersTo);
-            shard.store(content, value);
+            shard.host().store(content, value);
         });
         return stores(index, content) ? new EntryDraft.LargeValue(content, value.length()) : null;
     }
@@ -224,46 +216,44 @@ public final class Swarm implements AutoCloseable {
 
     /** Timestamps all datagrams with their sender's wall clock from now on. */
     public void enableTimestamps() {
-        Clocks all = new Clocks(capacity());
-        all.skip(skippedNanos());
-        clocks = all;
-        for (Shard shard : shards) {
-            shard.setClocks(all);
-        }
+        environment.clocks.enable(capacity());
     }
 
     public boolean shareKey(int one, int other) {
-        return rings == null || rings.shareKey(one, other);
+        return environment.rings.shareKey(one, other);
     }
 
     /** Returns the agents' swarm keys. From the first call on, the network drops datagrams under an unknown one. */
     public KeyRings keyRings() {
-        KeyRings all = rings == null ? new KeyRings(capacity()) : rings;
-        rings = all;
-        for (Shard shard : shards) {
-            shard.setKeyRings(all);
-        }
-        return all;
+        environment.rings.enable(capacity());
+        return environment.rings;
     }
 
     /** Sets the offset of an agent's wall clock from true time. Call {@link #enableTimestamps} first. */
     public void setClockOffset(int index, long aheadNanos) {
-        Clocks all = Objects.requireNonNull(clocks, "timestamps are not enabled");
+        Clocks all = enabledClocks();
         all.set(index, aheadNanos);
         command(index, agent -> agent.clock(nowNanos(), 0, all.ahead(index)));
     }
 
     /** Moves true time and all wall clocks ahead, but no timer. Call {@link #enableTimestamps} first. */
     public void skip(long nanos) {
-        Clocks all = Objects.requireNonNull(clocks, "timestamps are not enabled");
+        Clocks all = enabledClocks();
         all.skip(nanos);
         IntStream.range(0, capacity())
                 .forEach(index -> command(index, agent -> agent.clock(nowNanos(), 0, all.ahead(index))));
     }
 
+    private Clocks enabledClocks() {
+        if (!environment.clocks.areEnabled()) {
+            throw new IllegalStateException("timestamps are not enabled");
+        }
+        return environment.clocks;
+    }
+
     /** Returns how far {@link #skip} has moved true time ahead of {@link #nowNanos}. */
     public long skippedNanos() {
-        return clocks == null ? 0 : clocks.skippedNanos();
+        return environment.clocks.skippedNanos();
     }
 
     /** Returns the true Unix time, which a correct wall clock shows. */
@@ -277,17 +267,17 @@ public final class Swarm implements AutoCloseable {
      * @param reachable true to buffer its datagrams, as on a busy machine; false to drop them, as on a suspended one
      */
     public void pause(int index, boolean reachable) {
-        shardOf(index).pause(localIndex(index), reachable);
+        shardOf(index).loop().paused().pause(localIndex(index), reachable);
     }
 
     /** Returns whether an agent is paused. */
     public boolean paused(int index) {
-        return shardOf(index).paused(localIndex(index));
+        return shardOf(index).loop().paused().isPaused(localIndex(index));
     }
 
     /** Returns whether an agent's machine is suspended. */
     public boolean suspended(int index) {
-        return shardOf(index).suspended(localIndex(index));
+        return shardOf(index).loop().paused().isSuspended(localIndex(index));
     }
 
     /**
@@ -299,28 +289,24 @@ public final class Swarm implements AutoCloseable {
         timing.command();
         Shard shard = shardOf(index);
         shard.assign(workers.caller());
-        shard.resume(localIndex(index), nowNanos(), agent -> {
-            shard.checkAddress(null);
-            if (sleptNanos > 0 || clocks != null) {
-                agent.clock(nowNanos(), sleptNanos, clocks == null ? 0 : clocks.ahead(index));
+        shard.loop().resume(localIndex(index), nowNanos(), agent -> {
+            shard.network().routing().checkAddress(shard, null);
+            if (sleptNanos > 0 || environment.clocks.areEnabled()) {
+                agent.clock(nowNanos(), sleptNanos, environment.clocks.ahead(index));
             }
         });
     }
 
     /** Sets the fraction of each core, below 1, that other work takes on an agent's machine. */
     public void takeCores(int index, double share) {
-        Objects.requireNonNull(shardOf(index).machines(), "there are no machines")
-                .take(localIndex(index), share);
+        shardOf(index).machines().take(localIndex(index), share);
     }
 
     /** Returns the load of all machines since the previous call. */
     public LoadCounters takeLoad() {
         LoadCounters sum = new LoadCounters();
         for (Shard shard : shards) {
-            Machines machines = shard.machines();
-            if (machines != null) {
-                sum.add(machines.takeLoad());
-            }
+            sum.add(shard.machines().takeLoad());
         }
         return sum;
     }
@@ -329,22 +315,19 @@ public final class Swarm implements AutoCloseable {
     public List<Tenure> takeTenures() {
         List<Tenure> all = new ArrayList<>();
         for (Shard shard : shards) {
-            Machines machines = shard.machines();
-            if (machines != null) {
-                all.addAll(machines.tenures.take(shard, nowNanos()));
-            }
+            all.addAll(shard.machines().takeTenures(shard, nowNanos()));
         }
         return all;
     }
 
     /** Makes an agent Byzantine or, with null, lets it follow the protocol again. */
     public void intercept(int index, @Nullable Interceptor interceptor) {
-        shardOf(index).intercept(localIndex(index), interceptor);
+        shardOf(index).network().interceptors().set(localIndex(index), interceptor);
     }
 
     /** Lets a Byzantine agent send datagrams of its own, unless it is stopped or paused. */
     public void act(int index, Consumer<Interceptor.Port> action) {
-        command(index, agent -> action.accept(new Interceptor.Port(shardOf(index), agent)));
+        command(index, _ -> action.accept(new Interceptor.Port(shardOf(index))));
     }
 
     /** Excludes an agent from the {@linkplain #honest honest} ones, for good. */
@@ -476,8 +459,8 @@ public final class Swarm implements AutoCloseable {
             shard.contents().clear(index);
         }
         long wrongNanos = isJob(index) ? plan.jobs().clockSeconds() * 1_000_000_000L : 0;
-        if (clocks != null) {
-            clocks.set(index, wrongNanos);
+        if (environment.clocks.areEnabled()) {
+            environment.clocks.set(index, wrongNanos);
         }
         SeedList addresses = new SeedList(
                 seeds.stream().map(this::seedAddress).toList(), false, disk == null ? List.of() : disk.addresses());
@@ -486,7 +469,7 @@ public final class Swarm implements AutoCloseable {
             if (skippedNanos() + wrongNanos != 0) {
                 agent.clock(nowNanos(), 0, skippedNanos() + wrongNanos);
             }
-            shard.checkAddress(addresses);
+            shard.network().routing().checkAddress(shard, addresses);
             agent.start(nowNanos(), addresses);
             agent.restoreDead(nowNanos(), dead);
             shard.startProgram();
@@ -498,7 +481,7 @@ public final class Swarm implements AutoCloseable {
         timing.command();
         Shard shard = shardOf(index);
         shard.assign(workers.caller());
-        shard.execute(localIndex(index), nowNanos(), command);
+        shard.loop().execute(localIndex(index), nowNanos(), command);
     }
 
     private Shard shardOf(int index) {
@@ -630,27 +613,27 @@ public final class Swarm implements AutoCloseable {
 
     /** Returns how many datagrams an agent has sent so far. */
     public int sent(int index) {
-        return shardOf(index).sent(localIndex(index));
+        return shardOf(index).network().sent(localIndex(index));
     }
 
     /** Returns how many datagrams with entries an agent has sent so far. */
     public int payloads(int index) {
-        return shardOf(index).payloads(localIndex(index));
+        return shardOf(index).network().payloads(localIndex(index));
     }
 
     /** Returns how many bytes an agent has sent so far, modulo 2^32. */
     public int bytesSent(int index) {
-        return shardOf(index).bytesSent(localIndex(index));
+        return shardOf(index).network().bytesSent(localIndex(index));
     }
 
     /** Returns whether an entry carries a valid seal of its owner. */
     public boolean genuine(Entry entry) {
-        return seals.genuine(entry);
+        return environment.seals.genuine(entry);
     }
 
     /** Returns whether the agent with an id has signed a statement. */
     public boolean isSigned(Hash statement, long signer, Bytes signature) {
-        return shards[0].isSigned(statement, signer, signature);
+        return environment.seals.isSigned(statement, signer, signature);
     }
 
     public SwarmCounters counters() {
@@ -679,7 +662,7 @@ public final class Swarm implements AutoCloseable {
             Agent agent = shard.agent(local);
             if (agent != null) {
                 long held = mix(agent.state().root().prefix(), agent.roster().digest(), agent.lastVersion());
-                sum += mix(shard.first() + local, held, shard.sent(local));
+                sum += mix(shard.first() + local, held, shard.network().sent(local));
             }
         }
         return sum;
@@ -706,11 +689,18 @@ public final class Swarm implements AutoCloseable {
             BitSet dishonest,
             Map<Integer, Address> moved,
             Map<Integer, Long> renewed,
-            @Nullable Clocks clocks,
-            @Nullable KeyRings rings) {}
+            Clocks clocks,
+            KeyRings rings) {}
 
     Globals globals() {
-        return new Globals(conditions, startRound, dishonest, population.moved(), population.renewed(), clocks, rings);
+        return new Globals(
+                conditions,
+                startRound,
+                dishonest,
+                population.moved(),
+                population.renewed(),
+                environment.clocks,
+                environment.rings);
     }
 
     void globals(Globals kept) {
@@ -720,12 +710,8 @@ public final class Swarm implements AutoCloseable {
         dishonest = kept.dishonest;
         population.moved().putAll(kept.moved);
         population.renewed().putAll(kept.renewed);
-        clocks = kept.clocks;
-        rings = kept.rings;
-        for (Shard shard : shards) {
-            shard.setClocks(kept.clocks);
-            shard.setKeyRings(kept.rings);
-        }
+        environment.clocks = kept.clocks;
+        environment.rings = kept.rings;
     }
 
     @Override

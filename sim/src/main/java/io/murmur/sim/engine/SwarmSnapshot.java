@@ -58,7 +58,7 @@ record SwarmSnapshot(Swarm swarm, Shard[] shards, WorkerPool workers, Timing tim
         }
         starter.restore(graph.read(from));
         for (Shard shard : shards) {
-            shard.restore(graph.<ShardSnapshot>read(from));
+            shard.restore(graph.<Shard.Snapshot>read(from));
             for (int local = 0; local < shard.count(); local++) {
                 graph.next();
                 shard.restore(local, graph.<Agent>read(from));

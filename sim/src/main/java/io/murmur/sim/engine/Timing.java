@@ -18,8 +18,8 @@ interface Timing {
     /** Called between intervals, before a command runs on an agent. */
     void command();
 
-    /** Sends a datagram from the shard's current agent, after it has waited for a handshake. */
-    void send(Shard from, int receiver, Packet datagram, long waitNanos);
+    /** Sends a packet of the shard's current agent after a wait. Returns false if the network loses it. */
+    boolean send(Shard from, int receiver, Packet datagram, long waitNanos);
 
     /** Schedules a timer for the shard's current agent. */
     void schedule(Shard of, long delayNanos, long token);

@@ -24,13 +24,13 @@ final class TimingWheel {
     private long revolutionStart;
 
     private static final class Block {
-        final int[] agents = new int[BLOCK];
+        final int[] owners = new int[BLOCK];
         final long[] tokens = new long[BLOCK];
         /** Null while all times are 0, as they always are in lockstep. */
         int @Nullable [] times;
 
-        void put(int at, int agent, long token, int time) {
-            agents[at] = agent;
+        void put(int at, int owner, long token, int time) {
+            owners[at] = owner;
             tokens[at] = token;
             if (times == null && time != 0) {
                 times = new int[BLOCK];
@@ -61,8 +61,8 @@ final class TimingWheel {
         }
 
         /** Returns the timer handle that was passed to {@link #add}. */
-        int agent(int index) {
-            return block(index).agents[index & (BLOCK - 1)];
+        int owner(int index) {
+            return block(index).owners[index & (BLOCK - 1)];
         }
 
         long token(int index) {
@@ -82,8 +82,8 @@ final class TimingWheel {
             return block;
         }
 
-        private void put(int index, int agent, long token, int time) {
-            block(index).put(index & (BLOCK - 1), agent, token, time);
+        private void put(int index, int owner, long token, int time) {
+            block(index).put(index & (BLOCK - 1), owner, token, time);
         }
     }
 
@@ -92,9 +92,9 @@ final class TimingWheel {
      *
      * @param time nanoseconds from the start of the step
      */
-    void add(long step, int agent, long token, int time) {
+    void add(long step, int owner, long token, int time) {
         if (step < revolutionStart + SLOTS) {
-            append(slot(step), agent, token, time);
+            append(slot(step), owner, token, time);
             return;
         }
         Overflow overflow = overflows.computeIfAbsent(step / SLOTS, _ -> new Overflow());
@@ -102,10 +102,10 @@ final class TimingWheel {
             overflow.slots = Arrays.copyOf(overflow.slots, 2 * overflow.timers.size);
         }
         overflow.slots[overflow.timers.size] = (byte) (step & SLOT_MASK);
-        append(overflow.timers, agent, token, time);
+        append(overflow.timers, owner, token, time);
     }
 
-    private void append(Slot slot, int agent, long token, int time) {
+    private void append(Slot slot, int owner, long token, int time) {
         int block = slot.size >>> BLOCK_SHIFT;
         if (block == slot.blocks.length) {
             slot.blocks = Arrays.copyOf(slot.blocks, 2 * block);
@@ -113,7 +113,7 @@ final class TimingWheel {
         if (slot.blocks[block] == null) {
             slot.blocks[block] = idle.isEmpty() ? new Block() : idle.pop();
         }
-        slot.put(slot.size++, agent, token, time);
+        slot.put(slot.size++, owner, token, time);
     }
 
     private Slot slot(long step) {
@@ -149,7 +149,7 @@ final class TimingWheel {
         if (overflow != null) {
             Slot timers = overflow.timers;
             for (int i = 0; i < timers.size; i++) {
-                append(slot(overflow.slots[i]), timers.agent(i), timers.token(i), timers.time(i));
+                append(slot(overflow.slots[i]), timers.owner(i), timers.token(i), timers.time(i));
             }
             recycle(timers);
         }

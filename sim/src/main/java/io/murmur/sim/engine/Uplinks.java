@@ -4,21 +4,29 @@ package io.murmur.sim.engine;
 final class Uplinks {
     static final long QUEUE_NANOS = 50_000_000;
 
-    /** When each link has sent all that is queued. */
+    /** In place of a wait: the packet never leaves. */
+    static final long DROPPED = -1;
+
+    private final Plan plan;
+    private final int first;
+    /** When each link has sent all that is queued. Empty if no link has a limit. */
     private final long[] idleNanos;
 
-    Uplinks(int agents) {
-        idleNanos = new long[agents];
+    Uplinks(Plan plan, int first, int agents) {
+        this.plan = plan;
+        this.first = first;
+        this.idleNanos = new long[plan.limitsBandwidth() ? agents : 0];
     }
 
-    /** Queues a datagram. Returns how long it takes to leave, or -1 if it is dropped. */
-    long enqueue(int local, int bytesPerSecond, int length, long nowNanos) {
+    /** Queues a packet. Returns how long it takes to leave, or {@link #DROPPED}. */
+    long enqueue(int local, int length, long nowNanos) {
+        int bytesPerSecond = idleNanos.length == 0 ? 0 : plan.bandwidth(first + local);
         if (bytesPerSecond == 0) {
             return 0;
         }
         long waitNanos = Math.max(0, idleNanos[local] - nowNanos) + length * 1_000_000_000L / bytesPerSecond;
         if (waitNanos > QUEUE_NANOS) {
-            return -1;
+            return DROPPED;
         }
         idleNanos[local] = nowNanos + waitNanos;
         return waitNanos;

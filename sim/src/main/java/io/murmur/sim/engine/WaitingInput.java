@@ -7,8 +7,8 @@ sealed interface WaitingInput {
     /** Returns when the timer was due, or the datagram arrived. */
     long sinceNanos();
 
-    /** A timer. {@code agent} is its {@linkplain Shard#timerAgent handle}. */
-    record Timer(long sinceNanos, int agent, long token) implements WaitingInput {}
+    /** A timer. It runs only for its {@linkplain EventLoop#timerOwner owner}. */
+    record Timer(long sinceNanos, int owner, long token) implements WaitingInput {}
 
     /** A datagram. {@code sentMillis} is the sender's wall-clock time. */
     record Datagram(long sinceNanos, int sender, long sentMillis, Bytes bytes) implements WaitingInput {}

@@ -49,6 +49,7 @@ public final class PairKeys {
      *
      * @param initial the number of agents with which the swarm starts
      * @param groups the number of groups into which they are divided; 0 in a flat swarm
+     * @param pairsMax the keys that an agent retains; 0 if agents use no pair keys, and so never lack one
      */
     public PairKeys(long seed, int first, int count, int initial, int groups, int pairsMax) {
         this.seed = mix(seed, PURPOSE);
@@ -56,7 +57,11 @@ public final class PairKeys {
         this.initial = initial;
         this.groups = groups;
         this.pairsMax = pairsMax;
-        this.peers = new int[count][];
+        this.peers = new int[pairsMax == 0 ? 0 : count][];
+    }
+
+    public boolean areUsed() {
+        return pairsMax > 0;
     }
 
     /** Returns the handshake that must precede an agent's datagram, or null if it has a key for the peer. */
@@ -93,12 +98,18 @@ public final class PairKeys {
 
     /** Drops all keys of an agent that restarts. */
     public void forget(int agent) {
-        peers[agent - first] = null;
-        restarted.set(agent - first);
+        if (areUsed()) {
+            peers[agent - first] = null;
+            restarted.set(agent - first);
+        }
     }
 
-    /** Returns whether an agent has a key for a peer. */
+    /** Returns whether an agent has a key for a peer, or needs none. */
     public boolean has(int agent, int peer) {
+        return !areUsed() || holds(agent, peer);
+    }
+
+    private boolean holds(int agent, int peer) {
         if (haveMet(agent, peer) && !restarted.get(agent - first)) {
             return true;
         }

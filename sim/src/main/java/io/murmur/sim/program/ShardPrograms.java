@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Hosts the programs of one shard's agents. Every call concerns the shard's current agent, and comes from the thread
  * that is processing the shard.
  */
-public final class ShardPrograms implements ProgramHost {
+public final class ShardPrograms implements ProgramHooks, ProgramHost {
     private static final long RANDOM_STREAM = 0x9209;
 
     private final Supplier<Program> factory;
@@ -82,7 +82,7 @@ public final class ShardPrograms implements ProgramHost {
         return Driver.owns(token) || token == OwnReadings.TIMER;
     }
 
-    /** Starts a new instance at an agent that has just started. */
+    @Override
     public void start(int agent, long now) {
         if (stopped) {
             return;
@@ -107,7 +107,7 @@ public final class ShardPrograms implements ProgramHost {
         }
     }
 
-    /** Passes an agent's event to its driver. */
+    @Override
     public void observe(int agent, Event event) {
         if (event instanceof Event.WriteRejected) {
             rejections += inCall() ? 1 : 0;
@@ -130,7 +130,7 @@ public final class ShardPrograms implements ProgramHost {
                 && FactNames.READINGS.equals(FactNames.of(entry));
     }
 
-    /** Runs the callbacks that the agent's last input has caused. */
+    @Override
     public void afterInput(int agent, long now) {
         if (due) {
             enter(agent, now);
@@ -144,7 +144,7 @@ public final class ShardPrograms implements ProgramHost {
         }
     }
 
-    /** Handles a timer that this class {@linkplain #owns owns}. */
+    @Override
     public void fire(int agent, long now, long token) {
         Driver driver = drivers[agent];
         if (stopped || driver == null) {

@@ -53,7 +53,7 @@ class ShardInboxProperties {
 
     /** Returns datagrams of any length whose headers differ in at most one byte, and whose sequence numbers wrap. */
     private static List<InFlight> datagrams(Random random, int count) {
-        byte[] common = new byte[Shard.DATAGRAM_BYTES_MAX];
+        byte[] common = new byte[Packet.DATAGRAM_BYTES_MAX];
         random.nextBytes(common);
         List<InFlight> all = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.path.Frame;
 import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.path.Route;
@@ -12,15 +13,15 @@ import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.Obstacles;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts the {@link Paths} of a shard's agents, in a network with {@link Obstacles}. A packet is a datagram, and a trailer
  * with its frame, if any, and its author's index. That stands for the seal, which a relay cannot forge.
  */
-final class ShardPaths {
-    private static final int TRAILER_BYTES = Frame.BYTES + Integer.BYTES;
-    static final int PACKET_BYTES_MAX = Shard.DATAGRAM_BYTES_MAX + TRAILER_BYTES;
+final class PathRouting implements Routing {
+    static final int TRAILER_BYTES = Frame.BYTES + Integer.BYTES;
 
     /** The author of a dial-back, whose datagram is only the nonce. */
     private static final int DIAL_BACK = -1;
@@ -30,47 +31,59 @@ final class ShardPaths {
 
     private final Population population;
     private final Routers routers;
-    private final byte[] buffer = new byte[PACKET_BYTES_MAX];
+    private final byte[] buffer = new byte[Packet.BYTES_MAX];
     /** The packets of each agent that count against the budget for relaying, and not against its own. */
     private final int[] served;
 
-    ShardPaths(NetworkConditions conditions, Population population, int agents) {
+    PathRouting(NetworkConditions conditions, Population population, int agents) {
         this.population = population;
         this.routers = new Routers(conditions, population);
         this.served = new int[agents];
     }
 
-    int served(int local) {
+    @Override
+    public int overhead(int local) {
         return served[local];
     }
 
-    /** Sends a datagram of the shard's current agent. */
-    void send(Shard shard, Endpoint to, DatagramWriter datagram) {
+    @Override
+    public void checkAddress(Shard shard, @Nullable SeedList seeds) {
+        Paths paths = shard.currentAgent().paths(shard.nowNanos());
+        if (seeds != null) {
+            paths.seeds(seeds);
+        }
+        paths.addresses(List.of(population.currentAddress(shard.current())), false);
+    }
+
+    @Override
+    public void send(Shard shard, Endpoint to, DatagramWriter datagram) {
         Paths paths = shard.currentAgent().paths(shard.nowNanos());
         Route route = paths.route(to);
         Frame frame = route != null && route.relayed() ? paths.frame(route.address()) : null;
         System.arraycopy(datagram.bytes(), datagram.offset(), buffer, 0, datagram.length());
-        served[shard.current() - shard.first()] += isPathMessage(datagram) ? 1 : 0;
+        served[shard.currentLocal()] += isOverhead(datagram) ? 1 : 0;
         if (route == null || (route.relayed() && frame == null)) {
-            shard.post(-1, buffer, 0, 0, false);
+            shard.network().post(-1, buffer, 0, 0, false);
         } else {
             post(shard, frame == null ? route.address() : frame.hop(), frame, shard.current(), datagram.length());
         }
     }
 
-    static boolean isPathMessage(DatagramWriter datagram) {
+    @Override
+    public boolean isOverhead(DatagramWriter datagram) {
         return DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length()) == Family.PATH;
     }
 
-    void dialBack(Shard shard, Address to, long nonce, boolean unsolicited) {
+    @Override
+    public void dialBack(Shard shard, Address to, long nonce, boolean unsolicited) {
         Arrays.fill(buffer, 0, DatagramLayout.HEADER_BYTES, (byte) 0);
         ByteBuffer.wrap(buffer).putLong(nonce);
         serve(shard, to, null, unsolicited ? UNSOLICITED : DIAL_BACK, Long.BYTES);
     }
 
     private void serve(Shard shard, Address to, @Nullable Frame frame, int author, int length) {
-        served[shard.current() - shard.first()]++;
-        shard.count(Family.PATH, length);
+        served[shard.currentLocal()]++;
+        shard.network().countSent(Family.PATH, length);
         post(shard, to, frame, author, length);
     }
 
@@ -84,29 +97,25 @@ final class ShardPaths {
         if (receiver >= 0 && author != UNSOLICITED) {
             routers.onSent(shard.current(), receiver, shard.nowNanos());
         }
-        shard.post(
-                receiver,
-                buffer,
-                0,
-                length + TRAILER_BYTES,
-                author == shard.current() && DatagramLayout.carriesUpdates(buffer, 0));
+        boolean hasUpdates = author == shard.current() && DatagramLayout.carriesUpdates(buffer, 0);
+        shard.network().post(receiver, buffer, 0, length + TRAILER_BYTES, hasUpdates);
     }
 
-    /** Returns the agent that sealed a packet, which the sender may only have forwarded. */
-    static int author(int sender, byte[] packet, int length) {
+    @Override
+    public int author(int sender, byte[] packet, int length) {
         int author = DatagramLayout.i32(packet, length - TRAILER_BYTES);
         return author < 0 ? sender : author;
     }
 
-    /** Returns whether a packet passes its receiver's router. */
-    boolean admits(int agent, int sender, byte[] packet, int length, long nowNanos) {
+    @Override
+    public boolean admits(int receiver, int sender, byte[] packet, int length, long nowNanos) {
         return DatagramLayout.i32(packet, length - TRAILER_BYTES) == UNSOLICITED
-                ? routers.admitsAll(agent)
-                : routers.admits(agent, sender, nowNanos);
+                ? routers.admitsAll(receiver)
+                : routers.admits(receiver, sender, nowNanos);
     }
 
-    /** Handles a packet for the shard's current agent. */
-    void receive(Shard shard, int sender, long sentMillis, byte[] packet, int packetLength) {
+    @Override
+    public void receive(Shard shard, int sender, long sentMillis, byte[] packet, int packetLength) {
         int length = packetLength - TRAILER_BYTES;
         int author = DatagramLayout.i32(packet, length);
         Address from = routers.source(sender, shard.current());
@@ -117,13 +126,13 @@ final class ShardPaths {
                     DatagramLayout.u64(packet, 0),
                     author == UNSOLICITED ? new Address(from.high(), from.low(), 0) : from);
         } else if (frame == null) {
-            shard.pass(author, from, sentMillis, packet, length);
+            shard.network().deliver(author, from, sentMillis, packet, length);
         } else {
             Frame next = paths.forward(population.id(sender), frame);
-            Interceptor liar = shard.interceptor();
-            Frame sent = next == null || liar == null ? next : liar.onForward(next);
+            Interceptor relay = shard.network().interceptors().of(shard.currentLocal());
+            Frame sent = next == null ? null : relay.onForward(next);
             if (next != null && paths.isArrival(next)) {
-                shard.pass(author, new Route(next.address(), true), sentMillis, packet, length);
+                shard.network().deliver(author, new Route(next.address(), true), sentMillis, packet, length);
             } else if (sent != null) {
                 System.arraycopy(packet, 0, buffer, 0, length);
                 serve(shard, sent.hop(), sent, author, length);
