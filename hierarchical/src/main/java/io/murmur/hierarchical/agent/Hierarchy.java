@@ -372,7 +372,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
 
     @Override
     public boolean requestsJoin(Address seed) {
-        boolean seeks = local.group() == 0;
+        boolean seeks = !local.isInGroup();
         if (seeks) {
             treeProtocol.moves().finder().seek(seed);
             openBridgeIf(true);
@@ -490,7 +490,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         if (bridge != null) {
             bridge.tick(startup);
         }
-        if (startup == null && local.group() == 0 && treeProtocol.moves().searchesInVain()) {
+        if (startup == null && !local.isInGroup() && treeProtocol.moves().searchesInVain()) {
             startup = new Startup(local, groups.settings(), groups, treeProtocol.moves());
             startup.search();
         }

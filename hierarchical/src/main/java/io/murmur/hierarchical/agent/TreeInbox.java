@@ -55,16 +55,16 @@ record TreeInbox(
         TreeMessage message = TreeCodec.read(datagram, index);
         if (message == null) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
-        } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {
+        } else if (message instanceof TreeMessage.Seek seek && !local.isInGroup()) {
             onJoinRequest(seek.self(), datagram.group(), reply);
             if (startup != null && startup.defersOthers()) {
                 reply.add(TreeCodec.wrap(TreeMessage.Referral.DEFERRAL));
             }
-        } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
+        } else if (message instanceof TreeMessage.Referral referral && !local.isInGroup()) {
             onReferral(referral, datagram, reply);
         } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))) {
             treeProtocol.receive(message, datagram.sender(), reply);
-            if (startup != null && local.group() == 0) {
+            if (startup != null && !local.isInGroup()) {
                 startup.onTreeMessage(datagram.group(), reply);
             }
             if (message instanceof TreeMessage.Discovery && datagram.group() != local.group()) {
@@ -104,7 +104,7 @@ record TreeInbox(
 
     /** Returns whether the request is dealt with, so that the group must not respond with its members. */
     boolean handlesJoin(Message.Join join, DatagramReader datagram, Reply reply) {
-        if (local.group() == 0) {
+        if (!local.isInGroup()) {
             onJoinRequest(new Contact(join.self().id(), join.self().address()), datagram.group(), reply);
             return true;
         }

@@ -158,7 +158,7 @@ final class TreeProtocol {
     /** Handles a datagram from another group. Either side may have missed a split, a merge or a departure. */
     void onForeignDatagram(DatagramReader datagram, boolean hasExtension, Reply reply) {
         FormerView.onForeignDatagram(local, datagram, reply);
-        if (local.group() == 0
+        if (!local.isInGroup()
                 || redirectIfDissolved(datagram.group(), datagram.sender(), reply)
                 || (changes != null && changes.moves().joinIfOrphaned(datagram))) {
             return;
@@ -226,7 +226,7 @@ final class TreeProtocol {
 
     /** Returns whether every agent is reachable, according to the top leader. */
     boolean isWhole() {
-        return local.group() != 0 && reports.isWhole();
+        return local.isInGroup() && reports.isWhole();
     }
 
     long connectedNanos() {

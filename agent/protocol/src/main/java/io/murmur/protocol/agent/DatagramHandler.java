@@ -72,7 +72,7 @@ final class DatagramHandler {
 
     /** Returns whether the agent is waiting for a group and the datagram is a join response. */
     private static boolean isJoinResponse(AgentContext local, DatagramReader datagram) {
-        return local.lifecycle() == Lifecycle.JOINING && local.group() == 0 && datagram.contains(DatagramLayout.KNOWN);
+        return local.lifecycle() == Lifecycle.JOINING && !local.isInGroup() && datagram.contains(DatagramLayout.KNOWN);
     }
 
     /** Enters the group that responded, and announces the agent to its members. */
@@ -87,7 +87,7 @@ final class DatagramHandler {
     /** Returns whether the sender is in this agent's group. Handling a message may change the group. */
     private static boolean isOfOwnGroup(Agent agent, DatagramReader datagram) {
         return datagram.group() == agent.local().group()
-                && (agent.local().group() != 0 || !agent.extension().formsGroups());
+                && (agent.local().isInGroup() || !agent.extension().formsGroups());
     }
 
     /** Handles the frequent messages, which are read in place. */

@@ -218,12 +218,12 @@ public final class OwnerLiveness {
             return flatMember.status().live() ? Long.MAX_VALUE : 0;
         }
         if (presence == null) { // it is on its way, or the owner is not in a tree
-            return member == null && local.group() != 0 && !owner.withdrawn ? lapse : 0;
+            return member == null && local.isInGroup() && !owner.withdrawn ? lapse : 0;
         }
         // A member that has left may have moved, and so may a dead one whose presence names another group.
         boolean diedHere = member != null
                 && member.status() == Status.DEAD
-                && (local.group() == 0 || local.group() == presence.ancestry().getFirst());
+                && (!local.isInGroup() || local.group() == presence.ancestry().getFirst());
         return diedHere ? 0 : Math.min(lapse, owner.voidMillis);
     }
 

@@ -54,7 +54,7 @@ public final class StableState {
     /** Requests a comparison if the agent needs one. A newcomer needs what was written before it started. */
     static void requestIfDue(Gossip gossip, Reply reply) {
         AgentContext local = gossip.local();
-        if (local.roster().ephemeral() > 0 && local.group() != 0 && needsMatch(gossip) && isSmall(local)) {
+        if (local.roster().ephemeral() > 0 && local.isInGroup() && needsMatch(gossip) && isSmall(local)) {
             RecordWriter body = new RecordWriter().u8(Family.STABLE).u8(REQUEST);
             reply.add(
                     new Message.Extension(body.u64(gossip.sync().sinceMillis()).toBytes()));

@@ -23,7 +23,7 @@ public final class GreetingBudget {
 
     /** Returns whether a datagram to a member needs a greeting, in a group that is large enough to limit those. */
     public static boolean covers(AgentContext local, Member peer) {
-        return local.group() != 0
+        return local.isInGroup()
                 && local.host().provesSenders()
                 && local.roster().live() >= GROUP_SIZE_MIN
                 && local.host().needsGreeting(peer.address());

@@ -249,7 +249,7 @@ final class ClaimVerifier {
         } else if (checks.remove(check) && direct && (check.kind == Kind.PRESENCE || isOwnLeave(check))) {
             membership.apply(check.claim, check.authorOrTime, true);
         } else if (direct
-                && local.group() != 0
+                && local.isInGroup()
                 && check.kind == Kind.DEPARTURE
                 && check.claim.status() == Status.DEAD) {
             referToAccuser(check);

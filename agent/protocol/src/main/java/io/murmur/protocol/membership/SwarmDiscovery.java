@@ -123,7 +123,7 @@ public final class SwarmDiscovery {
         }
         int candidates = attempts % 2 == 1 && configured > 0 ? configured : seeds.size();
         int first = local.random().nextInt(candidates);
-        int count = extension.formsGroups() && local.group() == 0 ? 1 : SEEDS_PER_ATTEMPT;
+        int count = extension.formsGroups() && !local.isInGroup() ? 1 : SEEDS_PER_ATTEMPT;
         for (int i = 0; i < Math.min(count, candidates); i++) {
             requestJoin(seeds.get((first + i) % candidates));
         }

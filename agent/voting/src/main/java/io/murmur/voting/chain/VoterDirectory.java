@@ -112,7 +112,7 @@ public final class VoterDirectory {
     /** Publishes this agent's address for voters in other groups, if it has changed. */
     public void announce(Hash identity) {
         Address address = local.self().address();
-        if (local.group() != 0 && !address.equals(announced)) {
+        if (local.isInGroup() && !address.equals(announced)) {
             announced = address;
             Bytes value = new RecordWriter()
                     .u64(address.high())

@@ -66,7 +66,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
     private void ask(Subtree share) {
         Descriptor unit = context.groups().tree().unit(level);
         LocalGroup membership = context.groups().at(level);
-        if (unit == null || context.local().group() == 0) {
+        if (unit == null || !context.local().isInGroup()) {
             abandon(Gathered.Outcome.CUT_OFF);
         } else if (Task.canCover(context, share)
                 && ((level == 0 && !delegates(unit)) || (membership != null && membership.leads()))) {

@@ -158,7 +158,7 @@ public final class Startup {
 
     /** Returns whether the agent waits for a swarm that has responded. It founds no group meanwhile. */
     public boolean isWaiting() {
-        return deferredBy != null && local.group() == 0 && local.nowNanos() - deferredNanos < WAIT_NANOS;
+        return deferredBy != null && !local.isInGroup() && local.nowNanos() - deferredNanos < WAIT_NANOS;
     }
 
     /** Join attempts go to random seeds, of which most may be down or waiting too. */
@@ -200,10 +200,10 @@ public final class Startup {
             resume();
         } else if (isWaiting()) {
             retryIfSilent();
-        } else if (searches && local.group() == 0) {
+        } else if (searches && !local.isInGroup()) {
             foundIfDue();
         }
-        return !resumes && local.group() != 0;
+        return !resumes && local.isInGroup();
     }
 
     private void resume() {
