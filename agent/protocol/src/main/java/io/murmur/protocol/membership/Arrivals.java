@@ -5,6 +5,7 @@ import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.Message.Update;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +34,7 @@ final class Arrivals {
     /** Adds a new member to the next batch. The first after a quiet interval is announced at once. */
     void add(Member member) {
         if (batch.size() == BATCH_MAX) {
-            claims.addJoin(member, member.id());
+            claims.addJoin(Update.by(member.id(), member));
             return;
         }
         if (batch.isEmpty()) {
@@ -49,7 +50,7 @@ final class Arrivals {
         batch.removeIf(member -> !member.equals(local.roster().find(member.id()))); // split off, or superseded
         if (local.peers() * Math.ceilDiv(batch.size(), PER_DATAGRAM_MIN)
                 > local.limiter().available() / 2) {
-            batch.forEach(member -> claims.addJoin(member, member.id()));
+            batch.forEach(member -> claims.addJoin(Update.by(member.id(), member)));
         } else if (!batch.isEmpty()) {
             batch.sort((a, b) -> Long.compareUnsigned(a.id(), b.id())); // receivers then change their roster once
             local.roster().forEach(this::sendTo);

@@ -2,6 +2,7 @@ package io.murmur.protocol.membership;
 
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.wire.Message.Update;
 
 /** A claim that takes effect only if this agent's own probe confirms it. */
 sealed class Check permits Suspicion {
@@ -18,11 +19,12 @@ sealed class Check permits Suspicion {
     }
 
     final Kind kind;
+    /** What is applied if the check confirms it. */
+    final Update update;
+    /** The member as the update describes it. */
     final Member claim;
     /** The member from which the claim arrived. */
     final long sender;
-    /** The claim's author or, for a dead member, the time of death. */
-    final long authorOrTime;
 
     final long startNanos;
     /** The claim that the pings carry, to which the member responds with its own. */
@@ -42,12 +44,12 @@ sealed class Check permits Suspicion {
     /** Whether the member made this claim itself, in a datagram that may have been forged. */
     boolean asserted;
 
-    Check(Kind kind, Member claim, long sender, long authorOrTime, long startNanos) {
+    Check(Kind kind, Update update, long sender, long startNanos) {
         this.kind = kind;
-        this.claim = claim;
+        this.update = update;
+        this.claim = update.member();
         this.carried = claim;
         this.sender = sender;
-        this.authorOrTime = authorOrTime;
         this.startNanos = startNanos;
         this.probeNanos = startNanos;
     }

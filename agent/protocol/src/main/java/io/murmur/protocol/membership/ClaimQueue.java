@@ -4,6 +4,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message.Update;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -44,8 +45,7 @@ final class ClaimQueue {
     private @Nullable Roster checked;
 
     private static final class Claim {
-        final Member member;
-        final long authorOrTime;
+        final Update update;
 
         /** What each transmission adds to {@link #transmits}. */
         final int weight;
@@ -55,10 +55,13 @@ final class ClaimQueue {
         /** Whether it announces a new member. Joins are as frequent as the operator makes them, and need no budget. */
         boolean join;
 
-        Claim(Member member, long authorOrTime, int weight) {
-            this.member = member;
-            this.authorOrTime = authorOrTime;
+        Claim(Update update, int weight) {
+            this.update = update;
             this.weight = weight;
+        }
+
+        long memberId() {
+            return update.member().id();
         }
     }
 
@@ -66,16 +69,21 @@ final class ClaimQueue {
         this.local = local;
     }
 
-    void add(Member member, long authorOrTime) {
-        add(new Claim(member, authorOrTime, 1));
+    void add(Update update) {
+        add(new Claim(update, 1));
+    }
+
+    /** Queues a claim with this agent as its author. */
+    void addOwn(Member member) {
+        add(Update.by(local.id(), member));
     }
 
     /**
      * Queues the claim of a new member. In a burst, pushing each claim to the last few agents costs more than letting
      * them pull all that they missed at once.
      */
-    void addJoin(Member member, long authorOrTime) {
-        Claim claim = new Claim(member, authorOrTime, claims.isEmpty() ? 1 : BURST_WEIGHT);
+    void addJoin(Update update) {
+        Claim claim = new Claim(update, claims.isEmpty() ? 1 : BURST_WEIGHT);
         claim.join = true;
         add(claim);
     }
@@ -84,19 +92,19 @@ final class ClaimQueue {
         if (claims.isEmpty()) {
             claims = new ArrayList<>(2);
         }
-        claims.removeIf(claim -> claim.member.id() == added.member.id());
+        claims.removeIf(claim -> claim.memberId() == added.memberId());
         claims.add(added);
         checked = null;
     }
 
-    /** Queues a claim again, unless one about that member is already queued. */
-    void requeue(Member member, long authorOrTime) {
+    /** Queues a claim again as this agent's, unless one about that member is already queued. */
+    void requeue(Member member) {
         for (Claim claim : claims) {
-            if (claim.member.id() == member.id()) {
+            if (claim.memberId() == member.id()) {
                 return;
             }
         }
-        add(member, authorOrTime);
+        addOwn(member);
     }
 
     void clear() {
@@ -133,7 +141,7 @@ final class ClaimQueue {
     private boolean isExempt() {
         int joins = 0;
         for (Claim claim : claims) {
-            if (claim.member.id() == local.id() && claim.transmits == 0) {
+            if (claim.memberId() == local.id() && claim.transmits == 0) {
                 return true;
             }
             joins += claim.join ? 1 : 0;
@@ -148,7 +156,7 @@ final class ClaimQueue {
         for (int i = 0; i < claims.size(); i++) {
             Claim claim = claims.get(i);
             int before = datagram.remaining();
-            if (before <= reserved || !datagram.update(claim.member, claim.authorOrTime)) {
+            if (before <= reserved || !datagram.write(claim.update)) {
                 claims.sort(Comparator.comparingInt(queued -> queued.transmits));
                 return;
             }
@@ -161,7 +169,7 @@ final class ClaimQueue {
     private void dropUnlisted() {
         if (!claims.isEmpty() && checked != local.roster()) {
             checked = local.roster();
-            claims.removeIf(claim -> local.roster().find(claim.member.id()) == null);
+            claims.removeIf(claim -> local.roster().find(claim.memberId()) == null);
         }
     }
 

@@ -7,6 +7,7 @@ import io.murmur.protocol.membership.Check.Kind;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.Message.Update;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ final class ClaimVerifier {
     // --- claims ----------------------------------------------------------------------------------------------------
 
     /** Returns whether a claim overrides the current one, and is more than a refutation or a restart in place. */
-    static boolean needsVerification(Member claimed, Member current) {
+    static boolean isRisky(Member claimed, Member current) {
         return claimed.overrides(current)
                 && (claimed.status() != Status.ALIVE || leaps(claimed, current) || moves(claimed, current));
     }
@@ -77,8 +78,9 @@ final class ClaimVerifier {
                 && !claimed.address().equals(current.address());
     }
 
-    /** Handles a claim that needs verification. An accusation never moves or renames a member. */
-    void verify(Member claimed, Member current, long authorOrTime, long sender) {
+    /** Handles a third party's risky claim. An accusation never moves or renames a member. */
+    void verify(Update update, Member current, long sender) {
+        Member claimed = update.member();
         boolean leaps = leaps(claimed, current);
         if (leaps && claimed.status() == Status.SUSPECT) {
             return; // if it is true, a dead claim follows
@@ -86,41 +88,42 @@ final class ClaimVerifier {
         Member accused = current.with((leaps ? current : claimed).incarnation(), claimed.status());
         if (claimed.status().live() && (leaps || moves(claimed, current))) {
             if (!claimed.address().equals(local.self().address())) {
-                open(Kind.PRESENCE, claimed.with(Status.ALIVE), claimed.id(), sender);
+                open(Kind.PRESENCE, Update.by(claimed.id(), claimed.with(Status.ALIVE)), sender);
             }
         } else if (accused.overrides(current)) {
-            onAccusation(accused, current, authorOrTime, sender);
+            onAccusation(update.about(accused), current, sender);
         }
     }
 
-    private void onAccusation(Member claim, Member current, long authorOrTime, long sender) {
+    private void onAccusation(Update update, Member current, long sender) {
+        Member claim = update.member();
         boolean live = current.status().live();
         boolean dead = claim.status() == Status.DEAD;
         boolean left = claim.status() == Status.LEFT;
         if (dead && live && claim.ephemeral() && !credibility.doubts(sender)) {
-            open(Kind.DEPARTURE, claim, authorOrTime, sender); // another timeout would let the dead pile up
+            open(Kind.DEPARTURE, update, sender); // another timeout would let the dead pile up
             return;
         }
         if (dead && live && claim.incarnation() == current.incarnation() && confirmFully(claim.id())) {
             return;
         }
         if ((left && live) || (dead && current.status() == Status.LEFT)) {
-            open(Kind.DEPARTURE, claim, authorOrTime, sender);
+            open(Kind.DEPARTURE, update, sender);
         } else if (live && (dead || credibility.doubts(sender))) {
-            open(Kind.ACCUSATION, claim, authorOrTime, sender);
+            open(Kind.ACCUSATION, update, sender);
         } else {
-            membership.apply(claim, authorOrTime, true);
+            membership.apply(update, true);
         }
     }
 
     /** Queues a check, unless the queue is full or the sender is ignored. Gossip and synchronisation repeat a claim. */
-    void open(Kind kind, Member claim, long authorOrTime, long sender) {
+    void open(Kind kind, Update update, long sender) {
         dropChecksOfFormerGroup();
-        Check check = new Check(kind, claim, sender, authorOrTime, local.nowNanos());
+        Check check = new Check(kind, update, sender, local.nowNanos());
         if (!credibility.ignores(sender) && checks.accepts(check)) {
             check.probeNanos += kind == Kind.PRESENCE ? random(presenceWindowNanos()) : 0;
-            Member current = local.roster().find(claim.id());
-            check.carried = current == null || deservesRefutation(check, current) ? claim : current;
+            Member current = local.roster().find(check.claim.id());
+            check.carried = current == null || deservesRefutation(check, current) ? check.claim : current;
             checks.add(check);
         }
     }
@@ -133,7 +136,7 @@ final class ClaimVerifier {
         if (check.kind == Kind.PRESENCE) {
             return moves(check.claim, current);
         }
-        boolean ownSuspicion = check.claim.status() == Status.SUSPECT && check.authorOrTime == check.sender;
+        boolean ownSuspicion = check.claim.status() == Status.SUSPECT && check.update.author() == check.sender;
         return ownSuspicion ? !credibility.distrusts(check.sender) : !credibility.doubts(check.sender);
     }
 
@@ -197,8 +200,9 @@ final class ClaimVerifier {
     // --- suspicions ------------------------------------------------------------------------------------------------
 
     /** Starts the timeout of a member that has just become a suspect. */
-    void suspect(Member suspect, long accuser) {
-        Suspicion suspicion = new Suspicion(suspect, membership.hasJustArrived(suspect), accuser, local, settings);
+    void suspect(Update accusation) {
+        boolean isNew = membership.updater().hasJustArrived(accusation.member());
+        Suspicion suspicion = new Suspicion(accusation, isNew, local, settings);
         suspicion.probeNanos = probeNanos(suspicion);
         checks.add(suspicion);
     }
@@ -247,11 +251,8 @@ final class ClaimVerifier {
             suspicion.onAck(direct);
             suspicion.probeNanos = local.nowNanos() + (direct ? settings.probeIntervalNanos() / 2 : 0);
         } else if (checks.remove(check) && direct && (check.kind == Kind.PRESENCE || isOwnLeave(check))) {
-            membership.apply(check.claim, check.authorOrTime, true);
-        } else if (direct
-                && local.isInGroup()
-                && check.kind == Kind.DEPARTURE
-                && check.claim.status() == Status.DEAD) {
+            membership.apply(check.update, true);
+        } else if (direct && local.isInGroup() && check.kind == Kind.DEPARTURE && check.claim.status() == Status.DEAD) {
             referToAccuser(check);
         }
         advance();
@@ -319,13 +320,13 @@ final class ClaimVerifier {
             switch (check.kind) {
                 case SUSPICION -> {
                     if (check.claim.equals(current)) {
-                        membership.apply(verdict(check.claim), local.id(), true);
+                        membership.apply(Update.by(local.id(), verdict(check.claim)), true);
                     }
                 }
                 case ACCUSATION -> adopt(check, current);
                 case DEPARTURE -> {
                     if (current == null || current.address().equals(check.claim.address())) {
-                        membership.apply(check.claim, check.authorOrTime, true);
+                        membership.apply(check.update, true);
                     }
                 }
                 case PRESENCE -> strike(check, Refusal.ADDRESS);
@@ -349,11 +350,11 @@ final class ClaimVerifier {
             return;
         }
         Member suspect = current.with(check.claim.incarnation(), Status.SUSPECT);
-        membership.apply(suspect, local.id(), true);
+        membership.apply(Update.by(local.id(), suspect), true);
         if (check.claim.status() == Status.DEAD) {
             confirmFully(suspect.id());
         } else {
-            confirm(suspect.id(), check.authorOrTime);
+            confirm(suspect.id(), check.update.author());
         }
     }
 }

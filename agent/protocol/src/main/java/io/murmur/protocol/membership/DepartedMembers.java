@@ -9,6 +9,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.Message.Update;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -20,9 +21,7 @@ import org.jspecify.annotations.Nullable;
  * entries that no other agent has, so tombstones are not collected while one is remembered. New members must wait for
  * it too, so every ping carries some of the dead, round-robin. Nobody waits for an ephemeral member.
  *
- * <p>A claim about a dead member carries the time of death, in Unix milliseconds, in place of its author, so that all
- * members forget it at the same time. An id is unlikely to be mistaken for such a time: a random one falls within a day
- * of now once in 10^11 claims.
+ * <p>A claim about a dead member carries the time of death, so that all members forget it at the same time.
  */
 final class DepartedMembers {
     /** The maximum number of dead members per ping. */
@@ -58,38 +57,22 @@ final class DepartedMembers {
     }
 
     /** Returns whether a claim reports a death recent enough to be remembered. */
-    static boolean isRecentDeath(Member claimed, long authorOrTime, long nowMillis, MembershipSettings settings) {
-        return claimed.isAbsent() && Math.abs(nowMillis - authorOrTime) < settings.forgetNanos() / NANOS_PER_MILLI;
-    }
-
-    /**
-     * Returns the author to forward a claim with. For a dead member it is the time of death, or now if unknown. A time
-     * in the future counts as now, or it would hold tombstones back for longer.
-     */
-    static long forwarded(Member claimed, long authorOrTime, long nowMillis, MembershipSettings settings) {
-        if (claimed.status() != Status.DEAD) {
-            return authorOrTime;
-        }
-        return isRecentDeath(claimed, authorOrTime, nowMillis, settings)
-                ? Math.min(authorOrTime, nowMillis)
-                : nowMillis;
+    static boolean isRecentDeath(Update update, long nowMillis, MembershipSettings settings) {
+        return update.member().isAbsent()
+                && Math.abs(nowMillis - update.deathMillis()) < settings.forgetNanos() / NANOS_PER_MILLI;
     }
 
     /**
      * Records a claim that was just applied.
      *
-     * @param authorOrTime the value that it is forwarded with
+     * @param sinceMillis the time of death for a dead member, otherwise now
      */
-    void onClaim(Member member, long authorOrTime) {
+    void onClaim(Member member, long sinceMillis) {
         boolean wasLive = !all.removeIf(gone -> gone.id == member.id());
         if (!member.status().live()) {
             boolean died = member.status() == Status.DEAD;
-            assert !died || authorOrTime <= local.wallMillis() : "a death in the future";
-            all.add(new Gone(
-                    member.id(),
-                    (died ? authorOrTime : local.wallMillis()) - wallAheadMillis(),
-                    died,
-                    wasLive && !died));
+            assert sinceMillis <= local.wallMillis() : "a departure in the future";
+            all.add(new Gone(member.id(), sinceMillis - wallAheadMillis(), died, wasLive && !died));
         }
     }
 
@@ -104,7 +87,7 @@ final class DepartedMembers {
             next = next >= all.size() ? 0 : next;
             Gone gone = all.get(next);
             Member dead = dead(gone);
-            if (dead != null && !sink.test(new Message.Update(dead, departedMillis(gone)))) {
+            if (dead != null && !sink.test(Update.diedAt(departedMillis(gone), dead))) {
                 return;
             }
             appended += dead == null ? 0 : 1;

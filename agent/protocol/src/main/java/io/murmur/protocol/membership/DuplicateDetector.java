@@ -15,6 +15,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.Message.Update;
 import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -252,8 +253,8 @@ final class DuplicateDetector {
     void warn(Member one, Member other, long spacingNanos) {
         if (warnedNanos == Long.MIN_VALUE || local.nowNanos() - warnedNanos >= spacingNanos) {
             warnedNanos = local.nowNanos();
-            local.send(one.address(), new Message.Update(other.with(Status.ALIVE), local.id()));
-            local.send(other.address(), new Message.Update(one.with(Status.ALIVE), local.id()));
+            local.send(one.address(), Update.by(local.id(), other.with(Status.ALIVE)));
+            local.send(other.address(), Update.by(local.id(), one.with(Status.ALIVE)));
         }
     }
 }

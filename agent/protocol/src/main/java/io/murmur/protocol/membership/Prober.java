@@ -13,6 +13,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.Message.Update;
 import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ public final class Prober {
         if (target != null) {
             start(newProbe(target));
         }
-        if (membership.monitorsEphemeral()) {
+        if (local.roster().isMixed() && local.roster().isFirstLasting(local.id())) { // the registrar
             probeEphemeral();
         }
         long intervalNanos =
@@ -206,15 +207,14 @@ public final class Prober {
     /** Acknowledges a ping, and confirms or refutes any claim about this agent that came with it. */
     void acknowledge(int number, DatagramReader datagram, Reply reply) {
         if (datagram.hasUpdates() && datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
-            reply.add(new Message.Update(local.self(), local.id()));
+            reply.add(Update.by(local.id(), local.self()));
         }
         reply.ack(number, usesReserve(datagram.sender()));
     }
 
     private boolean hasClaimAboutSelf(DatagramReader datagram) {
         for (int i = 0; i < datagram.size(); i++) {
-            if (datagram.message(i) instanceof Message.Update update
-                    && update.member().id() == local.id()) {
+            if (datagram.message(i) instanceof Update update && update.member().id() == local.id()) {
                 return true;
             }
         }
@@ -343,7 +343,7 @@ public final class Prober {
                 DatagramWriter datagram = local.open(relay.address());
                 datagram.write(new Message.PingRequest(probe.sequence, probe.targetId, probe.target.address()));
                 if (probe.check instanceof Suspicion suspicion && suspicion.isCurrent(local.roster())) {
-                    datagram.update(suspicion.claim, suspicion.authorOrTime); // so that the relay's ping carries it too
+                    datagram.write(suspicion.update); // so that the relay's ping carries it too
                 }
                 local.sendUrgent(relay.address(), datagram);
             }

@@ -33,6 +33,11 @@ final class Registration {
         this.timeoutNanos = settings.probeIntervalNanos() / 2;
     }
 
+    /** In a small group gossip is as cheap as a batch, and a flat swarm is too large for one agent to address. */
+    static boolean isUsed(AgentContext local) {
+        return local.isInGroup() && local.roster().live() > ClaimQueue.SMALL_SWARM_MAX;
+    }
+
     /** Sends the first request. */
     void start() {
         var _ = request();
@@ -52,7 +57,7 @@ final class Registration {
         }
         Member registrar = attempts < ATTEMPTS_MAX ? peer(attempts++) : null;
         if (registrar == null) {
-            claims.add(local.self(), local.id());
+            claims.addOwn(local.self());
             return false;
         }
         local.send(registrar.address(), new Message.Join(local.self()));

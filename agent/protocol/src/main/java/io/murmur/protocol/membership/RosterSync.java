@@ -8,12 +8,13 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.Message.Update;
 import java.util.function.Predicate;
 
 /** Anti-entropy for membership: compares rosters by bucket checksums, and sends the members that a peer may lack. */
 public final class RosterSync {
     /** The maximum number of members in one response. */
-    static final int KNOWN_MAX = 4_096;
+    private static final int KNOWN_MAX = 4_096;
 
     /** The maximum number of members sent to a joining agent that is not yet in this group. */
     private static final int FIRST_KNOWN_MAX = 16;
@@ -50,15 +51,20 @@ public final class RosterSync {
      * @param isNew whether this agent is not ready yet. Among ephemeral members, claims are always in flight
      */
     public void differs(DatagramReader header, Reply reply, boolean isNew) {
-        Member sender = local.roster().find(header.sender());
-        if (sender != null && sender.status() != Status.ALIVE) {
-            reply.add(new Message.Update(sender, local.id()));
-        }
+        notifyUnlessAlive(header.sender(), reply);
         if (local.nowNanos() - comparedNanos
                 >= compareNanos(isNew && local.roster().ephemeral() > 0)) {
             comparedNanos = local.nowNanos();
             revived = false;
             reply.add(new Message.Rosters(false, local.roster().sums(bits())));
+        }
+    }
+
+    /** Tells a member that this roster lists it as suspect, dead or left, so that it can refute that. */
+    void notifyUnlessAlive(long id, Reply reply) {
+        Member member = local.roster().find(id);
+        if (member != null && member.status() != Status.ALIVE) {
+            reply.add(Update.by(local.id(), member));
         }
     }
 
@@ -91,13 +97,13 @@ public final class RosterSync {
     }
 
     /** Returns whether a datagram of an agent may be a part of that response. */
-    boolean awaits(long sender) {
+    private boolean awaits(long sender) {
         return sender == requested
                 && local.nowNanos() - requestedNanos < local.memberTimeoutNanos(settings.probeIntervalNanos());
     }
 
-    boolean needsDead() {
-        return needsDead;
+    boolean awaitsDeadFrom(long sender) {
+        return needsDead && awaits(sender);
     }
 
     void onRevived() {
@@ -125,8 +131,9 @@ public final class RosterSync {
     }
 
     /**
-     * Sends a joining group member the roster, which the dead follow. Any other agent gets the first registrars, because
-     * it {@linkplain Registration registers} with the first, or with the first of its half if the group splits.
+     * Sends a joining group member the roster. Any other agent gets the first registrars, because it
+     * {@linkplain Registration registers} with the first, or with the first of its half if the group splits. The dead
+     * follow in both cases.
      */
     void introduce(boolean sameGroup, Reply reply) {
         if (sameGroup) {
@@ -137,6 +144,10 @@ public final class RosterSync {
                     .sorted((one, other) -> Long.compareUnsigned(one.id(), other.id()))
                     .forEach(member -> reply.add(new Message.Known(member)));
         }
+        membership.discovery().piggybackDead(KNOWN_MAX, dead -> {
+            reply.add(dead);
+            return !reply.exhausted();
+        });
     }
 
     /** Returns whether an ephemeral member has ended. Nobody waits for it, so a newcomer need not learn of it. */

@@ -138,9 +138,9 @@ public final class SwarmDiscovery {
     /**
      * Records a claim that was just applied.
      *
-     * @param authorOrTime the value that it is forwarded with
+     * @param sinceMillis the time of death for a dead member, otherwise now
      */
-    void onClaim(Member member, long authorOrTime) {
+    void onClaim(Member member, long sinceMillis) {
         if (local.lifecycle() == Lifecycle.JOINING && member.status().live()) {
             local.enter(Lifecycle.READY);
             scheduleHeal();
@@ -149,7 +149,7 @@ public final class SwarmDiscovery {
             departed = new DepartedMembers(local);
         }
         if (departed != null) {
-            departed.onClaim(member, authorOrTime);
+            departed.onClaim(member, sinceMillis);
         }
     }
 

@@ -1,7 +1,11 @@
 /**
  * Membership and failure detection: SWIM (Das, Gupta, Motivala 2002) with Lifeguard (Dadgar, Phillips, Currey 2018). A
- * <i>claim</i> is SWIM's membership update. Start with {@link Membership}, which applies claims to the roster.
- * {@code SwarmDiscovery} joins the swarm and heals partitions.
+ * <i>claim</i> is SWIM's membership update. {@link Membership} receives all inputs. {@code SwarmDiscovery} joins the
+ * swarm and heals partitions.
+ *
+ * <p><b>A claim's path.</b> Start with {@code ClaimReceiver}, which lists what can become of a claim. One about this
+ * agent goes to {@link OwnClaims}, and a third party's risky one to {@code ClaimVerifier}. {@code RosterUpdater}
+ * applies those that are harmless or verified, and {@code ClaimQueue} gossips them on.
  *
  * <p><b>States.</b> A failed probe turns an ALIVE member SUSPECT, and an unrefuted suspicion turns it DEAD. It is LEFT
  * once it says so, or is dismissed or replaced while dead. Only a later incarnation leads back to ALIVE.

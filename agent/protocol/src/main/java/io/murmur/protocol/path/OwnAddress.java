@@ -286,7 +286,7 @@ final class OwnAddress {
         Reachability before = state;
         state = next;
         if (!next.address().equals(before.address())) {
-            membership.moveTo(next.address());
+            membership.own().moveTo(next.address());
         }
         if (next.kind() != before.kind() || !next.address().equals(before.address())) {
             local.observe(next);

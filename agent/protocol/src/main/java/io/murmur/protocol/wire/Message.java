@@ -3,6 +3,7 @@ package io.murmur.protocol.wire;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.state.Entry;
 import org.jspecify.annotations.Nullable;
@@ -95,12 +96,43 @@ public sealed interface Message {
     record Join(Member self) implements Message {}
 
     /**
-     * A claim about a member.
+     * A claim about a member, with its author or, if the member is dead, the time of death.
      *
-     * @param authorOrTime the agent that made the claim: an accuser, or the member itself; for a dead member, the
-     *     time of death
+     * @param authorOrTime their common field on the wire. Read it as {@link #author} or {@link #deathMillis}
      */
-    record Update(Member member, long authorOrTime) implements Message {}
+    record Update(Member member, long authorOrTime) implements Message {
+        /** Returns an agent's claim. If it is that the member is dead, the time of death is unknown. */
+        public static Update by(long author, Member member) {
+            return new Update(member, author);
+        }
+
+        /** Returns the claim that a member died at a time, in Unix milliseconds. */
+        public static Update diedAt(long deathMillis, Member member) {
+            assert member.status() == Status.DEAD : "only a death has a time";
+            return new Update(member, deathMillis);
+        }
+
+        /** Returns the agent that made the claim: an accuser, or the member itself. */
+        public long author() {
+            assert member.status() != Status.DEAD : "a death has no author";
+            return authorOrTime;
+        }
+
+        /**
+         * Returns the time of death. If that is unknown, this is an id, which is no recent time: a random one falls
+         * within a day of now once in 10^11 claims.
+         */
+        public long deathMillis() {
+            assert member.status() == Status.DEAD : "only a death has a time";
+            return authorOrTime;
+        }
+
+        /** Returns the same claim with another record of the member, which must have the same status. */
+        public Update about(Member other) {
+            assert other.status() == member.status() : "an author could become a time";
+            return new Update(other, authorOrTime);
+        }
+    }
 
     /**
      * An entry of the sender's roster, sent in response to a join or a roster comparison. An alive one is not gossiped

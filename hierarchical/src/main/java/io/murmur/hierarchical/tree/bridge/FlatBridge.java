@@ -180,7 +180,7 @@ public final class FlatBridge {
 
     public void fire(long turn) {
         if (flat != null) {
-            flat.fire(turn);
+            flat.fire(FlatTimer.of(turn));
             local.flatRoster(flat.roster());
         }
     }

@@ -9,7 +9,6 @@ import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
-import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
@@ -36,18 +35,11 @@ final class FlatMembership implements Host {
     /** The number of members to which a round sends the queued claims. */
     private static final int FANOUT = 3;
 
-    /** The turn of a {@link TimerKinds#BRIDGE} timer holds SWIM's timer kind, a generation and SWIM's turn. */
-    private static final int KIND_SHIFT = 52;
-
-    private static final int GENERATION_SHIFT = 40;
-    private static final int GENERATION_MASK = (1 << (KIND_SHIFT - GENERATION_SHIFT)) - 1;
-    private static final long TURN_MASK = (1L << GENERATION_SHIFT) - 1;
-
     private final AgentContext local;
     private final MutableContext flat;
     private final Membership membership;
     private final long roundNanos;
-    private final long generation;
+    private final int generation;
     private boolean roundScheduled;
 
     /**
@@ -57,7 +49,7 @@ final class FlatMembership implements Host {
      */
     FlatMembership(AgentContext local, Settings settings, int generation, Address contact) {
         this.local = local;
-        this.generation = generation & GENERATION_MASK;
+        this.generation = generation % FlatTimer.GENERATIONS;
         this.roundNanos = settings.gossip().hotIntervalNanos();
         this.flat = new MutableContext(
                 local.id(),
@@ -131,19 +123,18 @@ final class FlatMembership implements Host {
         }
     }
 
-    void fire(long turn) {
-        if ((turn >>> GENERATION_SHIFT & GENERATION_MASK) != generation) {
+    void fire(FlatTimer timer) {
+        if (timer.generation() != generation) {
             return;
         }
         flat.now(local.nowNanos());
-        long inner = turn & TURN_MASK;
-        switch ((int) (turn >>> KIND_SHIFT)) {
+        switch (timer.kind()) {
             case Timer.ROUND -> gossipClaims();
-            case Timer.PROBE -> membership.prober().onInterval(inner);
-            case Timer.PROBE_TIMEOUT -> membership.onProbeTimeout(inner);
-            case Timer.SUSPICION -> membership.onSuspicionTimer(inner);
-            case Timer.JOIN -> membership.discovery().join(inner);
-            case Timer.HEAL -> membership.discovery().heal(inner);
+            case Timer.PROBE -> membership.prober().onInterval(timer.turn());
+            case Timer.PROBE_TIMEOUT -> membership.onProbeTimeout(timer.turn());
+            case Timer.SUSPICION -> membership.onSuspicionTimer(timer.turn());
+            case Timer.JOIN -> membership.discovery().join(timer.turn());
+            case Timer.HEAL -> membership.discovery().heal(timer.turn());
             default -> {} // the agent's own membership settles duplicate identities
         }
         scheduleRound();
@@ -166,7 +157,7 @@ final class FlatMembership implements Host {
     /** Announces that this agent is leaving. */
     void leave() {
         flat.now(local.nowNanos());
-        membership.leave();
+        membership.own().leave();
         scheduleRound();
     }
 
@@ -211,8 +202,7 @@ final class FlatMembership implements Host {
 
     @Override
     public void schedule(long delayNanos, long token) {
-        long turn = (long) Timer.kind(token) << KIND_SHIFT | generation << GENERATION_SHIFT | (token & TURN_MASK);
-        local.schedule(delayNanos, Timer.token(TimerKinds.BRIDGE, turn));
+        local.schedule(delayNanos, new FlatTimer(Timer.kind(token), generation, Timer.turn(token)).token());
     }
 
     @Override
