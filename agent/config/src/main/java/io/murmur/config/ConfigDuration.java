@@ -3,9 +3,9 @@ package io.murmur.config;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A non-negative duration, written as in the configuration. */
+/** A non-negative duration, written as in the configuration and in scenarios. */
 public record ConfigDuration(long nanos) {
-    private static final Pattern TEXT = Pattern.compile("(\\d{1,12})\\s*(ns|us|ms|s|m|h|d)");
+    private static final Pattern TEXT = Pattern.compile("(\\d{1,19})(\\.\\d{1,9})?\\s*(ns|us|ms|s|m|h|d)");
     private static final String[] UNITS = {"d", "h", "m", "s", "ms", "us"};
 
     public ConfigDuration {
@@ -15,7 +15,7 @@ public record ConfigDuration(long nanos) {
     }
 
     /**
-     * Parses an integer with one of the units ns, us, ms, s, m, h and d, such as {@code 200ms}.
+     * Parses a number with one of the units ns, us, ms, s, m, h and d, such as {@code 200ms} or {@code 1.5s}.
      *
      * @throws IllegalArgumentException if the text is malformed
      */
@@ -24,7 +24,9 @@ public record ConfigDuration(long nanos) {
         if (!matcher.matches()) {
             throw new IllegalArgumentException("not a duration: " + text);
         }
-        return new ConfigDuration(Math.multiplyExact(Long.parseLong(matcher.group(1)), nanosOf(matcher.group(2))));
+        long unit = nanosOf(matcher.group(3));
+        long fraction = matcher.group(2) == null ? 0 : Math.round(Double.parseDouble(matcher.group(2)) * unit);
+        return new ConfigDuration(Math.addExact(Math.multiplyExact(Long.parseLong(matcher.group(1)), unit), fraction));
     }
 
     private static long nanosOf(String unit) {

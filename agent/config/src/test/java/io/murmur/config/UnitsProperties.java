@@ -11,8 +11,14 @@ import net.jqwik.api.constraints.LongRange;
 
 class UnitsProperties {
     @Property
-    void aDurationRoundTrips(@ForAll @LongRange(min = 0, max = 999_999_999_999L) long nanos) {
+    void aDurationRoundTrips(@ForAll @LongRange(min = 0, max = Long.MAX_VALUE) long nanos) {
         assertEquals(new ConfigDuration(nanos), ConfigDuration.parse(new ConfigDuration(nanos).toString()));
+    }
+
+    @Example
+    void aDurationMayHaveAFraction() {
+        assertEquals(ConfigDuration.parse("1500ms"), ConfigDuration.parse("1.5s"));
+        assertEquals(ConfigDuration.parse("144m"), ConfigDuration.parse("0.1d"));
     }
 
     @Property
@@ -30,7 +36,7 @@ class UnitsProperties {
 
     @Example
     void rejectsMalformedValues() {
-        for (String text : new String[] {"", "5", "ms", "-1s", "1.5s", "5 weeks"}) {
+        for (String text : new String[] {"", "5", "ms", "-1s", "1.s", ".5s", "1e3s", "5 weeks"}) {
             assertThrows(IllegalArgumentException.class, () -> ConfigDuration.parse(text), text);
         }
         for (String text : new String[] {"", "many", "-1B", "1TiB", "1.5KiB"}) {
