@@ -25,13 +25,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Binds YAML to records: the keys of a mapping are the components of a record, and a missing key keeps its default.
  * Collects all problems instead of stopping at the first.
+ *
+ * <p>The simulator extends it with keys that annotations describe. An agent's settings have none, because parsing them
+ * would slow its start.
  */
-final class Binder {
+public class Binder {
     private final List<ConfigProblem> problems = new ArrayList<>();
     private final Function<String, @Nullable Setting> overrides;
     private boolean hasOverride;
 
-    Binder() {
+    protected Binder() {
         this(_ -> null);
     }
 
@@ -41,7 +44,7 @@ final class Binder {
     }
 
     /** Binds a whole document, or throws all its problems. */
-    <R extends Record> R read(R defaults, Yaml document) throws ConfigException {
+    protected final <R extends Record> R read(R defaults, Yaml document) throws ConfigException {
         R bound = bind(defaults, document, "");
         if (!problems.isEmpty()) {
             throw new ConfigException(problems);
@@ -50,34 +53,40 @@ final class Binder {
     }
 
     /** Returns the defaults, overridden by the document's values and then by the overrides. */
-    private <R extends Record> R bind(R defaults, Yaml document, String path) {
+    protected final <R extends Record> R bind(R defaults, Yaml document, String path) {
         if (!(document instanceof Mapping mapping)) {
             return reject(defaults, document.at(), path, "expected keys and values");
         }
-        RecordComponent[] components = defaults.getClass().getRecordComponents();
-        rejectUnknown(components, mapping.fields(), path);
-        Object[] written = new Object[components.length];
-        Object[] values = new Object[components.length];
+        rejectUnknown(keys(defaults), mapping, path);
+        return fill(defaults, mapping, path);
+    }
+
+    /** Binds the keys of one record, and ignores the mapping's other keys. Returns the defaults after a problem. */
+    protected final <R extends Record> R fill(R defaults, Mapping mapping, String path) {
+        List<RecordComponent> components = Records.components(defaults.getClass());
+        Object[] written = new Object[components.size()];
+        Object[] values = new Object[components.size()];
         Mark overridden = mapping.at();
         int before = problems.size();
         boolean isSet = false;
-        for (int i = 0; i < components.length; i++) {
-            if (!Records.isSetting(components[i])) {
-                written[i] = Records.get(components[i], defaults);
+        for (int i = 0; i < components.size(); i++) {
+            RecordComponent component = components.get(i);
+            if (!Records.isSetting(component)) {
+                written[i] = Records.get(component, defaults);
                 values[i] = written[i];
                 continue;
             }
-            String child = childPath(path, components[i].getName());
-            written[i] = component(components[i], defaults, mapping, child);
+            String child = childPath(path, component.getName());
+            written[i] = component(component, defaults, mapping, path);
             Setting given = isSection(written[i]) ? null : overrides.apply(child);
             if (given == null) {
                 values[i] = written[i];
             } else {
                 hasOverride = true;
                 overridden = new Mark(given.source(), 0, 0);
-                values[i] = override(components[i].getType(), written[i], new Scalar(given.text(), overridden), child);
+                values[i] = override(component.getType(), written[i], new Scalar(given.text(), overridden), child);
             }
-            isSet |= differs(values[i], Records.get(components[i], defaults));
+            isSet |= differs(values[i], Records.get(component, defaults));
         }
         // A reflective constructor call generates classes, so a section that nothing sets is not rebuilt.
         if (problems.size() > before || !isSet) {
@@ -119,7 +128,9 @@ final class Binder {
         return value instanceof Record && !Scalars.known(value.getClass());
     }
 
-    private Object component(RecordComponent component, Record defaults, Mapping mapping, String path) {
+    /** Returns the value that the mapping at path {@code parent} gives to a component, or else its default. */
+    protected Object component(RecordComponent component, Record defaults, Mapping mapping, String parent) {
+        String path = childPath(parent, component.getName());
         Object fallback = Records.get(component, defaults);
         Field field = mapping.fields().get(component.getName());
         Yaml found = field == null || field.value() instanceof Null ? null : field.value();
@@ -224,19 +235,27 @@ final class Binder {
         return List.copyOf(items);
     }
 
-    private void rejectUnknown(RecordComponent[] components, Map<String, Field> fields, String path) {
-        List<String> known = Arrays.stream(components)
+    /** Returns the keys that a record's mapping may have. */
+    protected List<String> keys(Record defaults) {
+        return Records.components(defaults.getClass()).stream()
                 .filter(Records::isSetting)
                 .map(RecordComponent::getName)
                 .toList();
-        fields.forEach((name, field) -> {
+    }
+
+    private void rejectUnknown(List<String> known, Mapping mapping, String path) {
+        mapping.fields().forEach((name, field) -> {
             if (!known.contains(name)) {
                 problems.add(new ConfigProblem(field.at(), childPath(path, name), ClosestWord.unknown(name, known)));
             }
         });
     }
 
-    private <T> T reject(T fallback, Mark at, String path, String message) {
+    protected final boolean hasProblems() {
+        return !problems.isEmpty();
+    }
+
+    protected final <T> T reject(T fallback, Mark at, String path, String message) {
         problems.add(new ConfigProblem(at, path, message));
         return fallback;
     }

@@ -3,18 +3,36 @@ package io.murmur.config;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Reflective access to record components and canonical constructors. */
-final class Records {
+public final class Records {
+    /** The JDK returns new accessors each time, and generates a method handle for each that is called. */
+    private static final Map<Class<?>, List<RecordComponent>> COMPONENTS = new ConcurrentHashMap<>();
+
     private Records() {}
+
+    public static List<RecordComponent> components(Class<?> type) {
+        List<RecordComponent> components = COMPONENTS.get(type);
+        if (components == null) {
+            components = List.of(type.getRecordComponents());
+            for (RecordComponent component : components) {
+                component.getAccessor().setAccessible(true);
+            }
+            COMPONENTS.put(type, components);
+        }
+        return components;
+    }
 
     /** Returns whether a file or a {@code MURMUR_} variable can set a component. */
     static boolean isSetting(RecordComponent component) {
         return component.getType() != OtelVariables.class;
     }
 
-    static Object get(RecordComponent component, Record record) {
+    public static Object get(RecordComponent component, Record record) {
         try {
             return component.getAccessor().invoke(record);
         } catch (ReflectiveOperationException e) {
@@ -23,32 +41,59 @@ final class Records {
     }
 
     /** Returns a copy in which {@code other} replaces the component of its type. */
-    static <R extends Record> R with(R like, Object other) {
-        Object[] values = Arrays.stream(like.getClass().getRecordComponents())
-                .map(component -> component.getType() == other.getClass() ? other : get(component, like))
-                .toArray();
-        try {
-            return with(like, values);
-        } catch (InvocationTargetException e) {
-            throw new IllegalArgumentException(e.getCause());
+    public static <R extends Record> R with(R like, Object other) {
+        Map<String, Object> changes = new HashMap<>();
+        for (RecordComponent component : components(like.getClass())) {
+            if (component.getType() == other.getClass()) {
+                changes.put(component.getName(), other);
+            }
         }
+        return copy(like, changes);
     }
 
     /**
-     * Constructs a record of the same type as {@code like}.
+     * Returns a copy with other values for the named components. The constructor validates them together.
      *
-     * @throws InvocationTargetException if the constructor rejects the values
+     * @throws IllegalArgumentException if it rejects them
      */
-    static <R extends Record> R with(R like, Object[] values) throws InvocationTargetException {
-        Class<?>[] types = Arrays.stream(like.getClass().getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new);
+    public static <R extends Record> R copy(R like, Map<String, ?> changes) {
+        List<RecordComponent> components = components(like.getClass());
+        Map<String, Object> unused = new HashMap<>(changes);
+        Object[] values = new Object[components.size()];
+        for (int i = 0; i < values.length; i++) {
+            Object changed = unused.remove(components.get(i).getName());
+            values[i] = changed == null ? get(components.get(i), like) : changed;
+        }
+        if (!unused.isEmpty()) {
+            throw new IllegalStateException(like.getClass() + " has no components " + unused.keySet());
+        }
         try {
-            @SuppressWarnings("unchecked")
-            Constructor<R> constructor = (Constructor<R>) like.getClass().getDeclaredConstructor(types);
+            return with(like, values);
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        }
+    }
+
+    /** Constructs a record of the same type as {@code like}. */
+    @SuppressWarnings("unchecked")
+    static <R extends Record> R with(R like, Object[] values) throws InvocationTargetException {
+        return construct((Class<R>) like.getClass(), values);
+    }
+
+    /**
+     * Calls the canonical constructor.
+     *
+     * @throws InvocationTargetException if it rejects the values
+     */
+    public static <R> R construct(Class<R> type, Object[] values) throws InvocationTargetException {
+        Class<?>[] types =
+                components(type).stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+        try {
+            Constructor<R> constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
             return constructor.newInstance(values);
         } catch (NoSuchMethodException | InstantiationException | IllegalAccessException e) {
-            throw new IllegalStateException("cannot construct " + like.getClass(), e);
+            throw new IllegalStateException("cannot construct " + type, e);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Converts between the text of a setting and its value. */
-final class Scalars {
+public final class Scalars {
     private Scalars() {}
 
     static boolean known(Class<?> type) {
@@ -23,9 +23,12 @@ final class Scalars {
     }
 
     /** Throws {@link IllegalArgumentException} if the text is not a valid value of the type. */
-    static Object parse(Class<?> type, String text) {
+    public static Object parse(Class<?> type, String text) {
         if (type == int.class) {
             return Integer.parseInt(text.replace("_", "").replaceFirst("\\.0+$", ""));
+        }
+        if (type == long.class) {
+            return Long.parseLong(text.replace("_", ""));
         }
         if (type == double.class) {
             double number = Double.parseDouble(text);
@@ -71,19 +74,19 @@ final class Scalars {
     }
 
     /** Formats a value as it is written in YAML. */
-    static String name(Object value) {
+    public static String name(Object value) {
         return value instanceof Enum<?> constant
                 ? constant.name().toLowerCase(Locale.ROOT).replace('_', '-')
                 : String.valueOf(value);
     }
 
     /** Describes the valid values of a type, for error messages. */
-    static String expected(Class<?> type) {
+    public static String expected(Class<?> type) {
         if (type.isEnum()) {
             return Arrays.stream(type.getEnumConstants()).map(Scalars::name).collect(Collectors.joining(" or "));
         }
         return switch (type.getSimpleName()) {
-            case "int" -> "a whole number";
+            case "int", "long" -> "a whole number";
             case "double" -> "a number";
             case "boolean" -> "true or false";
             case "ConfigDuration" -> "a duration such as 200ms, 5s or 1h";

@@ -1,6 +1,6 @@
 package io.murmur.sim.cli;
 
-import io.murmur.program.Settings;
+import io.murmur.config.ConfigDuration;
 import io.murmur.sim.program.ProgramPlan;
 import io.murmur.sim.report.RunRequest;
 import io.murmur.sim.scenario.Scenario;
@@ -83,11 +83,11 @@ final class ProgramOptions {
         String expected = "--duration " + text + " must be a time such as 400ms, 30s or 5m, and at most 24h";
         Duration time;
         try {
-            time = Settings.of(Map.of("duration", text)).duration("duration", Duration.ZERO);
-        } catch (IllegalArgumentException e) {
+            time = Duration.ofNanos(ConfigDuration.parse(text).nanos());
+        } catch (IllegalArgumentException | ArithmeticException e) {
             throw new IllegalArgumentException(expected, e);
         }
-        if (time.compareTo(ProgramPlan.DURATION_MAX) > 0) {
+        if (time.compareTo(Duration.ofSeconds(ProgramPlan.SECONDS_MAX)) > 0) {
             throw new IllegalArgumentException(expected);
         }
         return time.toNanos();

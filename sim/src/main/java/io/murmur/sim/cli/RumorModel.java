@@ -1,5 +1,6 @@
 package io.murmur.sim.cli;
 
+import io.murmur.config.Records;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.oracle.Rumor;
 import io.murmur.sim.oracle.Theory;
@@ -17,6 +18,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the abstract model, in which an agent is one bit, with a scenario's size, fanout and loss. */
@@ -56,19 +58,12 @@ final class RumorModel {
                 || scenario.workload().deletes() > 0) {
             return "a workload of more than one update";
         }
-        Expectations known = new Expectations(
-                expected.heldByAllLive(),
-                expected.convergedWithinRounds(),
-                0,
-                expected.noLiveDeclaredDead(),
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                false);
+        Expectations known = Records.copy(
+                Expectations.ARRIVAL,
+                Map.of(
+                        "heldByAllLive", expected.heldByAllLive(),
+                        "convergedWithinRounds", expected.convergedWithinRounds(),
+                        "noLiveDeclaredDead", expected.noLiveDeclaredDead()));
         return expected.equals(known) ? null : "expectations other than convergedWithinRounds";
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.sim.cli;
 
+import io.murmur.config.Records;
 import io.murmur.sim.program.Figure;
 import io.murmur.sim.program.ProgramHungException;
 import io.murmur.sim.program.ProgramPlan;
@@ -39,8 +40,7 @@ record ScenarioExperiment(RunRequest request, Options.End end, String code, Cons
     public String subject() {
         ProgramPlan plan = request.scenario().program();
         String type = String.valueOf(Path.of(plan.type()).getFileName());
-        ProgramPlan portable =
-                new ProgramPlan(type, code, plan.settings(), plan.voters(), plan.durationNanos(), plan.timeoutNanos());
+        ProgramPlan portable = Records.copy(plan, Map.of("type", type, "path", code));
         return ScenarioWriter.text(request.scenario().withProgram(portable)) + " until " + end;
     }
 

@@ -2,28 +2,38 @@ package io.murmur.sim.facts;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.hierarchical.query.aggregate.Definitions;
 import io.murmur.hierarchical.query.facts.Readings;
 import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Property;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The facts with which agents start. Each agent's are a function of the seed and its index.
- *
- * @param tags the number of tags per agent, named tag0, tag1 and so on
- * @param tagValues the number of values of each tag, from 0
- * @param services the number of services, named service0 and so on. Each agent has one instance
- * @param keys whether each agent publishes that it holds swarm key 1
- * @param readings the number of values that each agent reports, named reading0 and so on
- */
-public record FactPlan(int tags, int tagValues, int services, boolean keys, int readings) {
-    /** The default number of values of a tag. */
-    public static final int TAG_VALUES = 100;
-
+/** The facts with which agents start. Each agent's are a function of the seed and its index. */
+public record FactPlan(
+        @Key(value = "the number of tags per agent, named `tag0`, `tag1` and so on", max = 16)
+        int tags,
+        @Key(
+                value = "each tag has a random value from 0 to one less than this",
+                byDefault = "100",
+                min = 1,
+                max = 1_000_000)
+        int tagValues,
+        @Key(value = "the number of services, named `service0` and so on; each agent runs one of them", max = 1_000_000)
+        int services,
+        @Key("whether each agent publishes that it holds swarm key 1")
+        boolean keys,
+        @Key(
+                value = "the number of values that each agent reports, named `reading0` and so on",
+                max = Definitions.MAX,
+                shownDefault = "no values",
+                example = "1")
+        int readings) {
     /** Agents publish nothing. */
-    public static final FactPlan NONE = new FactPlan(0, TAG_VALUES, 0, false, 0);
+    public static final FactPlan NONE = Property.defaults(FactPlan.class);
 
     private static final String READING = "reading";
 

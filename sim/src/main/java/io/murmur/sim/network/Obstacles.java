@@ -1,21 +1,29 @@
 package io.murmur.sim.network;
 
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Property;
 
 /**
  * What keeps agents from reaching each other throughout a run. The first three agents, the usual seeds, reach all and
  * are reached by all.
  *
- * @param nat the fraction of the other agents that are each behind a router
- * @param forwarded the fraction of the routers that forward the port, as 1:1 NAT does
- * @param symmetric the fraction of the other routers that use another port for each destination
  * @param expiryMillis the time after which a router drops a mapping through which its agent has sent nothing
- * @param missingLinks the fraction of the pairs of agents that cannot exchange datagrams
- * @param oneWayLinks the fraction of the pairs that can in only one direction
  */
 public record Obstacles(
-        double nat, double forwarded, double symmetric, int expiryMillis, double missingLinks, double oneWayLinks) {
-    public static final Obstacles NONE = new Obstacles(0, 0, 0, 30_000, 0, 0);
+        @Key("the fraction of the agents that are each behind a router")
+        double nat,
+        @Key("the fraction of the routers that forward the port, as 1:1 NAT does")
+        double forwarded,
+        @Key("the fraction of the other routers that use another port for each destination")
+        double symmetric,
+        @Key(value = "the time after which a router drops an unused mapping, in ms", byDefault = "30000")
+        int expiryMillis,
+        @Key("the fraction of the pairs of agents that have no link")
+        double missingLinks,
+        @Key("the fraction of the pairs whose link works in one direction only")
+        double oneWayLinks) {
+    public static final Obstacles NONE = Property.defaults(Obstacles.class);
 
     private static final int OPEN_AGENTS = 3;
     private static final long PURPOSE = 0x0B57;

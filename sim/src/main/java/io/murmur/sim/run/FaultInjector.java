@@ -116,7 +116,7 @@ final class FaultInjector implements Rollouts.Actions {
             Fault fault = scenario.faults().get(number);
             if (fault instanceof Fault.Restart restart
                     && restart.backupAge() > 0
-                    && round == Math.max(0, restart.at() - restart.backupAge())) {
+                    && round == Math.max(0, restart.from() - restart.backupAge())) {
                 backups.put(number, swarm.backUp());
             }
             if (round >= fault.from() && round < fault.to()) {

@@ -2,10 +2,12 @@ package io.murmur.sim.scenario;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.config.Records;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.TimingKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Generates random faults of every kind. The strength is both the fraction of the time for which each kind is active
@@ -40,22 +42,13 @@ public final class Chaos {
 
     /** Returns the fault-free base scenario for chaos, in which applications write in every round. */
     public static Scenario baseline(int agents, int fanout, TimingKind timing, double loss) {
-        Scenario update = Scenario.update(agents, fanout, timing, loss);
-        return new Scenario(
-                "chaos",
-                agents,
-                agents,
-                update.bootstrap(),
-                update.topology(),
-                fanout,
-                timing,
-                update.seed(),
-                FROM + ROUNDS + RECOVERY_ROUNDS,
-                update.tuning(),
-                update.network(),
-                new Workload(0, FROM + ROUNDS, 1, Workload.VALUE_BYTES, 0, 0),
-                List.of(),
-                new Expectations(true, 0, 0, false, 0, RECOVERY_ROUNDS / 2, 0, 0, 0, 0, 0, true));
+        Map<String, ?> recovery = Map.of("allKnownWithinRounds", RECOVERY_ROUNDS / 2, "noWriteLost", true);
+        return Scenario.update(agents, fanout, timing, loss)
+                .with(Map.of(
+                        "name", "chaos",
+                        "roundsMax", FROM + ROUNDS + RECOVERY_ROUNDS,
+                        "workload", Records.copy(Workload.ONE_UPDATE, Map.of("to", FROM + ROUNDS)),
+                        "expectations", Records.copy(Expectations.ARRIVAL, recovery)));
     }
 
     /**
@@ -86,25 +79,26 @@ public final class Chaos {
     }
 
     private void add(int kind, int from, int to, long bits) {
+        Rounds rounds = new Rounds(from, to);
         boolean flag = SplitMix64.unit(bits) < 0.5;
         switch (kind) {
             case 0 -> {
-                faults.add(new Fault.Crash(from, from + 1, 0, count, Fault.Victims.AGENTS, List.of()));
+                faults.add(new Fault.Crash(Rounds.at(from), 0, count, Fault.Victims.AGENTS, List.of()));
                 faults.add(new Fault.Restart(to, flag));
             }
             case 1 -> {
                 faults.add(new Fault.Leave(from, 0, count, false, List.of()));
                 faults.add(new Fault.Restart(to, flag));
             }
-            case 2 -> faults.add(new Fault.Partition(from, to, strength, flag, List.of()));
-            case 3 -> faults.add(new Fault.Loss(from, to, loss, List.of()));
-            case 4 -> faults.add(new Fault.Hostile(from, to, count));
-            case 5 -> faults.add(new Fault.Clock(from, to, strength, SKEW_SECONDS, false, List.of()));
-            case 6 -> faults.add(new Fault.Sleep(from, to, 0, count, false, List.of()));
+            case 2 -> faults.add(new Fault.Partition(rounds, strength, flag, List.of()));
+            case 3 -> faults.add(new Fault.Loss(rounds, loss, List.of()));
+            case 4 -> faults.add(new Fault.Hostile(rounds, count));
+            case 5 -> faults.add(new Fault.Clock(rounds, strength, SKEW_SECONDS, false, List.of()));
+            case 6 -> faults.add(new Fault.Sleep(rounds, 0, count, false, List.of()));
             case 7 ->
                 faults.add(new Fault.Slow(
-                        from, to, 0, count, 2 + (int) (SplitMix64.unit(bits) * (SLOWDOWN_MAX - 1)), List.of()));
-            default -> faults.add(new Fault.FullDisk(from, to, 0, count, List.of()));
+                        rounds, 0, count, 2 + (int) (SplitMix64.unit(bits) * (SLOWDOWN_MAX - 1)), List.of()));
+            default -> faults.add(new Fault.FullDisk(rounds, 0, count, List.of()));
         }
     }
 

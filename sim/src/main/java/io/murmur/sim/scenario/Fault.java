@@ -1,6 +1,13 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.config.Records;
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Kind;
+import io.murmur.sim.format.Kinds;
 import io.murmur.sim.liar.Behaviour;
+import io.murmur.sim.scenario.SharedKeys.Count;
+import io.murmur.sim.scenario.SharedKeys.Region;
+import io.murmur.sim.scenario.SharedKeys.Share;
 import java.util.List;
 
 /**
@@ -10,12 +17,38 @@ import java.util.List;
  * <p>Where a fault has both, {@code count} is a number of agents, and {@code share} is a fraction of the running
  * agents, 0 to 1, that applies if {@code count} is 0.
  */
+@Kinds({
+    Fault.Crash.class,
+    Fault.Restart.class,
+    Fault.Skip.class,
+    Fault.Forget.class,
+    Fault.Partition.class,
+    Fault.CutOff.class,
+    Fault.Loss.class,
+    Fault.Join.class,
+    Fault.Leave.class,
+    Fault.Replace.class,
+    Fault.Hostile.class,
+    Fault.Clock.class,
+    Fault.Sleep.class,
+    Fault.Slow.class,
+    Fault.Pause.class,
+    Fault.Load.class,
+    Fault.FullDisk.class,
+    Fault.Lie.class
+})
 public sealed interface Fault {
+    Rounds rounds();
+
     /** Returns the first affected round. */
-    int from();
+    default int from() {
+        return rounds().from();
+    }
 
     /** Returns the first round that is no longer affected. */
-    int to();
+    default int to() {
+        return rounds().to();
+    }
 
     /**
      * Returns the round at which recovery can start: that of the last crash, restart, join or leave, or else
@@ -30,7 +63,7 @@ public sealed interface Fault {
 
     /** Returns whether the fault lasts as long as the run, which then does not wait for its end. */
     default boolean isPermanent() {
-        return this instanceof Lie lie && lie.behaviour.isDishonest() && lie.to == Lie.NEVER;
+        return this instanceof Lie lie && lie.behaviour.isDishonest() && lie.to() == Lie.NEVER;
     }
 
     /** Returns the names of the affected regions; empty for all regions. */
@@ -90,49 +123,18 @@ public sealed interface Fault {
         };
     }
 
-    /** Returns a copy that is delayed by a number of rounds. */
-    default Fault delayedBy(int rounds) {
-        int start = from() + rounds;
-        int end = to() + rounds;
-        return switch (this) {
-            case Crash crash -> new Crash(start, end, crash.share, crash.count, crash.of, crash.regions);
-            case CutOff _ -> new CutOff(start, end);
-            case Restart restart ->
-                new Restart(
-                        start,
-                        restart.kept,
-                        restart.count,
-                        restart.backupAge,
-                        restart.moved,
-                        restart.renewed,
-                        restart.staleSeeds,
-                        restart.valuesLost,
-                        restart.regions);
-            case Forget _ -> new Forget(start);
-            case Skip skip -> new Skip(start, skip.seconds);
-            case Partition cut -> new Partition(start, end, cut.share, cut.oneWay, cut.regions);
-            case Loss loss -> new Loss(start, end, loss.share, loss.regions);
-            case Join join -> new Join(start, end, join.perRound, join.share, join.first);
-            case Leave leave -> new Leave(start, leave.share, leave.count, leave.inTurn, leave.kept, leave.regions);
-            case Replace replace -> new Replace(start, end, replace.count, replace.atOnce);
-            case Hostile hostile -> new Hostile(start, end, hostile.perRound);
-            case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.together, clock.regions);
-            case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.moved, sleep.regions);
-            case Slow slow -> new Slow(start, end, slow.share, slow.count, slow.oneRoundIn, slow.regions);
-            case Pause pause -> new Pause(start, end, pause.share, pause.count, pause.regions);
-            case Load load -> new Load(start, end, load.share, load.regions);
-            case FullDisk disk -> new FullDisk(start, end, disk.share, disk.count, disk.regions);
-            case Lie lie ->
-                new Lie(
-                        start,
-                        lie.isPermanent() ? lie.to : end,
-                        lie.share,
-                        lie.count,
-                        lie.behaviour,
-                        lie.of,
-                        lie.regions);
-        };
+    /** Returns a copy that affects other rounds. */
+    default Fault during(Rounds others) {
+        return (Fault) Records.with((Record) this, others);
     }
+
+    /** Returns a copy that is delayed by a number of rounds. */
+    default Fault delayedBy(int delay) {
+        return during(new Rounds(from() + delay, isPermanent() ? to() : to() + delay));
+    }
+
+    /** A fault that happens before one round. */
+    sealed interface Instant extends Fault {}
 
     /** The agents that a crash selects from. */
     enum Victims {
@@ -160,12 +162,26 @@ public sealed interface Fault {
     }
 
     /** Agents stop without leaving, each in one of the rounds. {@code count} is the total over all rounds. */
-    record Crash(int from, int to, double share, int count, Victims of, List<String> regions) implements Fault {
+    @Kind(name = "crash", meaning = "agents stop without leaving", example = "at: 10, count: 5")
+    record Crash(
+            Rounds rounds,
+            @Share double share,
+            @Key("the total number of agents that crash")
+            int count,
+            @Key(
+                    value = "`agents`: any agents; `leaders`: group leaders; `zone`: one entire zone of a tree;"
+                            + " `group`: one entire group; `watched`: an agent whose instance a watch lists;"
+                            + " `watched_group`: its entire group",
+                    byDefault = "agents")
+            Victims of,
+            @Region List<String> regions)
+            implements Fault {
         public Crash {
             if (of == Victims.ZONE && (share > 0 || count > 0 || !regions.isEmpty())) {
                 throw new IllegalArgumentException("a zone crashes as a whole, without a share, a count or a region");
             }
-            if (of.isOne() && of != Victims.ZONE && (share > 0 || count > 0 || !regions.isEmpty() || to != from + 1)) {
+            boolean isInstant = rounds.to() == rounds.from() + 1;
+            if (of.isOne() && of != Victims.ZONE && (share > 0 || count > 0 || !regions.isEmpty() || !isInstant)) {
                 throw new IllegalArgumentException(
                         "a group or a watched instance crashes at one round, without a share, a count or a region");
             }
@@ -176,35 +192,34 @@ public sealed interface Fault {
 
         /** Crashes {@code count} agents in one round. */
         public static Crash at(int round, int count) {
-            return new Crash(round, round + 1, 0, count, Victims.AGENTS, List.of());
+            return new Crash(Rounds.at(round), 0, count, Victims.AGENTS, List.of());
         }
     }
 
     /** A random zone is partitioned from all others. */
-    record CutOff(int from, int to) implements Fault {}
+    @Kind(name = "cut", meaning = "a zone of a tree is partitioned from all others", example = "from: 10, to: 60")
+    record CutOff(Rounds rounds) implements Fault {}
 
-    /**
-     * Agents that crashed or left restart, and catch up from a few peers.
-     *
-     * @param kept whether they retain the state that they had when they stopped
-     * @param count how many, drawn at random; 0 for all
-     * @param backupAge if positive, their disks are restored from copies that are this many rounds old
-     * @param moved whether they get new addresses
-     * @param renewed whether they get new identities, as real agents do on empty disks
-     * @param staleSeeds whether their seeds are the first agents, running or not
-     * @param valuesLost the fraction of their large values that their disks have lost
-     */
+    /** Agents that crashed or left restart, and catch up from a few peers. */
+    @Kind(name = "restart", meaning = "agents that crashed or left restart", example = "at: 30, kept: true")
     record Restart(
-            int at,
+            Rounds rounds,
+            @Key("whether agents retain the state that they had when they stopped")
             boolean kept,
+            @Key("how many of them, drawn at random; 0 for all")
             int count,
+            @Key("with `kept`, their disks are restored from copies that are this many rounds old")
             int backupAge,
+            @Key("whether they get new IP addresses, as pods do; nothing responds at the old ones")
             boolean moved,
+            @Key("without `kept`, whether they get new identities, as real agents do")
             boolean renewed,
+            @Key("whether their seeds are the first three agents, instead of running ones")
             boolean staleSeeds,
+            @Key("with `kept`, the fraction of their large values that their disks have lost")
             double valuesLost,
-            List<String> regions)
-            implements Fault {
+            @Region List<String> regions)
+            implements Instant {
         public Restart {
             if (renewed && kept) {
                 throw new IllegalArgumentException("renewed and kept exclude each other");
@@ -219,68 +234,60 @@ public sealed interface Fault {
 
         /** Restarts all stopped agents. */
         public Restart(int at, boolean kept) {
-            this(at, kept, 0, 0, false, false, false, 0, List.of());
-        }
-
-        @Override
-        public int from() {
-            return at;
-        }
-
-        @Override
-        public int to() {
-            return at + 1;
+            this(Rounds.at(at), kept, 0, 0, false, false, false, 0, List.of());
         }
     }
 
     /** Time passes without rounds: true time and all wall clocks jump ahead, and no timer does. */
-    record Skip(int at, int seconds) implements Fault {
-        @Override
-        public int from() {
-            return at;
-        }
-
-        @Override
-        public int to() {
-            return at + 1;
-        }
-    }
+    @Kind(
+            name = "skip",
+            meaning = "time passes without rounds: all wall clocks jump ahead together and stay right, and no timer"
+                    + " moves",
+            example = "at: 60, seconds: 172800")
+    record Skip(
+            Rounds rounds,
+            @Key(value = "the time that passes, in s", byDefault = "3600", min = 1)
+            int seconds)
+            implements Instant {}
 
     /** An operator forgets the agents that have crashed, and the lost groups. */
-    record Forget(int at) implements Fault {
-        @Override
-        public int from() {
-            return at;
-        }
+    @Kind(name = "forget", meaning = "an operator forgets the crashed agents and the lost groups", example = "at: 60")
+    record Forget(Rounds rounds) implements Instant {}
 
-        @Override
-        public int to() {
-            return at + 1;
-        }
-    }
-
-    /**
-     * The swarm is split in two.
-     *
-     * @param share the expected fraction of agents on the near side, 0 to 1
-     * @param oneWay whether only datagrams from the near side to the far side are dropped
-     */
-    record Partition(int from, int to, double share, boolean oneWay, List<String> regions) implements Fault {}
+    /** The swarm is split in two. */
+    @Kind(name = "partition", meaning = "the swarm is split in two", example = "from: 10, to: 60, share: 0.4")
+    record Partition(
+            Rounds rounds,
+            @Key("the probability that an agent is on one side")
+            double share,
+            @Key("whether only the datagrams from that side are dropped")
+            boolean oneWay,
+            @Region List<String> regions)
+            implements Fault {}
 
     /** The loss rate rises to {@code share}, 0 to 1. */
-    record Loss(int from, int to, double share, List<String> regions) implements Fault {}
+    @Kind(name = "loss", meaning = "datagrams are lost", example = "from: 10, to: 60, share: 0.3")
+    record Loss(
+            Rounds rounds,
+            @Key("the fraction of datagrams lost, replacing `network.loss`")
+            double share,
+            @Region List<String> regions)
+            implements Fault {}
 
-    /**
-     * New agents join through a few members, until all places are occupied.
-     *
-     * @param perRound the minimum number that join before each round
-     * @param share the fraction of the running agents that join before each round, if that is more; 0 to 1
-     * @param first whether all join through the initial agents, as if they had the same seed list
-     */
-    record Join(int from, int to, int perRound, double share, boolean first) implements Fault {
+    /** New agents join through a few members, until all places are occupied. */
+    @Kind(name = "join", meaning = "new agents join", example = "from: 10, to: 15, perRound: 2")
+    record Join(
+            Rounds rounds,
+            @Key(value = "the number of agents that join before each round", byDefault = "1")
+            int perRound,
+            @Key("the fraction of the running agents that join before each round, if that is more")
+            double share,
+            @Key("whether all join through the initial agents, as if they had the same seed list")
+            boolean first)
+            implements Fault {
         /** Creates a fault in which each agent joins through different members. */
         public Join(int from, int to, int perRound, double share) {
-            this(from, to, perRound, share, false);
+            this(new Rounds(from, to), perRound, share, false);
         }
 
         /** Returns how many agents join before a round, given the number of running agents and of occupied places. */
@@ -289,22 +296,28 @@ public sealed interface Fault {
         }
 
         /** Returns a copy that lasts until the swarm has grown from {@code agents} to {@code places}. */
-        Join until(int agents, int places) {
-            int rounds = 0;
-            for (int running = agents; running < places && (perRound > 0 || running * share >= 1); rounds++) {
+        Fault until(int agents, int places) {
+            int end = from();
+            for (int running = agents; running < places && (perRound > 0 || running * share >= 1); end++) {
                 running += joining(running, running, places);
             }
-            return new Join(from, from + rounds, perRound, share, first);
+            return during(new Rounds(from(), end));
         }
     }
 
-    /**
-     * Agents leave gracefully.
-     *
-     * @param inTurn whether agents leave in index order instead of at random
-     * @param kept whether they keep a data directory
-     */
-    record Leave(int at, double share, int count, boolean inTurn, boolean kept, List<String> regions) implements Fault {
+    /** Agents leave gracefully. */
+    @Kind(name = "leave", meaning = "agents leave gracefully", example = "at: 10, share: 0.1")
+    record Leave(
+            Rounds rounds,
+            @Share double share,
+            @Key("the number of agents that leave")
+            int count,
+            @Key("whether agents leave in index order instead of at random")
+            boolean inTurn,
+            @Key("whether they keep a data directory, so that the swarm keeps tombstones for them")
+            boolean kept,
+            @Region List<String> regions)
+            implements Instant {
         public Leave {
             if (inTurn && count == 0) {
                 throw new IllegalArgumentException("inTurn needs a count");
@@ -312,68 +325,109 @@ public sealed interface Fault {
         }
 
         public Leave(int at, double share, int count, boolean inTurn, List<String> regions) {
-            this(at, share, count, inTurn, false, regions);
+            this(Rounds.at(at), share, count, inTurn, false, regions);
         }
 
         /** Creates a fault in which a fraction of the agents leave. */
         public Leave(int at, double share) {
             this(at, share, 0, false, List.of());
         }
-
-        @Override
-        public int from() {
-            return at;
-        }
-
-        @Override
-        public int to() {
-            return at + 1;
-        }
     }
 
     /**
      * New agents join on empty disks. As soon as they are ready, as many of the oldest agents leave for good. The steps
      * are spread over the rounds, but each waits for the one before, so the last may come after {@code to}.
-     *
-     * @param count the total number of agents to replace
-     * @param atOnce the number in each step
      */
-    record Replace(int from, int to, int count, int atOnce) implements Fault {
+    @Kind(
+            name = "replace",
+            meaning = "new agents join on empty disks, and as soon as they are ready, the oldest leave for good",
+            example = "from: 10, to: 310, count: 3")
+    record Replace(
+            Rounds rounds,
+            @Key(value = "the total number of agents that are replaced", byDefault = "1", min = 1, max = Key.AGENTS_MAX)
+            int count,
+            @Key(value = "the number in each step", byDefault = "1", min = 1, max = Key.AGENTS_MAX)
+            int atOnce)
+            implements Fault {
         public Replace {
-            if (to <= from) {
+            if (rounds.to() <= rounds.from()) {
                 throw new IllegalArgumentException("a replacement needs at least one round");
             }
         }
     }
 
     /** A non-member without a key sends random and mutated datagrams to random agents, spoofing other agents. */
-    record Hostile(int from, int to, int perRound) implements Fault {}
+    @Kind(
+            name = "hostile",
+            meaning = "a non-member sends random and mutated datagrams",
+            example = "from: 10, to: 60, perRound: 5")
+    record Hostile(
+            Rounds rounds,
+            @Key(value = "datagrams per round", byDefault = "1")
+            int perRound)
+            implements Fault {}
 
-    /**
-     * The wall clocks of some agents are set to wrong times, and corrected at the end.
-     *
-     * @param share the fraction of the running agents, 0 to 1
-     * @param seconds the maximum offset in either direction; each clock gets its own
-     * @param together whether all get exactly that offset instead, as from one faulty time server
-     */
-    record Clock(int from, int to, double share, int seconds, boolean together, List<String> regions)
+    /** The wall clocks of some agents are set to wrong times, and corrected at the end. */
+    @Kind(
+            name = "clock",
+            meaning = "clocks are set to wrong times",
+            example = "from: 10, to: 60, share: 0.3, seconds: 3600")
+    record Clock(
+            Rounds rounds,
+            @Key("the fraction of the running agents")
+            double share,
+            @Key(value = "the maximum offset of a clock in either direction, in s", byDefault = "60")
+            int seconds,
+            @Key("whether all are exactly that far ahead, as with one faulty time server")
+            boolean together,
+            @Region List<String> regions)
             implements Fault {}
 
     /** Machines are suspended. Datagrams to them are dropped, and they detect the pause when they resume. */
-    record Sleep(int from, int to, double share, int count, boolean moved, List<String> regions) implements Fault {}
+    @Kind(name = "sleep", meaning = "machines are suspended and resumed", example = "from: 10, to: 60, count: 3")
+    record Sleep(
+            Rounds rounds,
+            @Share double share,
+            @Count int count,
+            @Key("whether they wake in another network; applies only with `network.obstacles`")
+            boolean moved,
+            @Region List<String> regions)
+            implements Fault {}
 
-    /**
-     * Agents are slow, as on an overloaded machine. Datagrams to them are queued.
-     *
-     * @param oneRoundIn they run in one of every {@code oneRoundIn} rounds
-     */
-    record Slow(int from, int to, double share, int count, int oneRoundIn, List<String> regions) implements Fault {}
+    /** Agents are slow, as on an overloaded machine. Datagrams to them are queued. */
+    @Kind(name = "slow", meaning = "agents are slow, as on a busy machine", example = "from: 10, to: 60, share: 0.2")
+    record Slow(
+            Rounds rounds,
+            @Share double share,
+            @Count int count,
+            @Key(value = "slow agents run in one of every N rounds", byDefault = "3", min = 2, max = Key.ROUNDS_MAX)
+            int oneRoundIn,
+            @Region List<String> regions)
+            implements Fault {}
 
     /** Agents stop running, as under SIGSTOP. Datagrams to them are queued. */
-    record Pause(int from, int to, double share, int count, List<String> regions) implements Fault {}
+    @Kind(
+            name = "pause",
+            meaning = "agents stop running and their datagrams queue, as under SIGSTOP",
+            example = "from: 10, to: 25, share: 0.5")
+    record Pause(
+            Rounds rounds,
+            @Share double share,
+            @Count int count,
+            @Region List<String> regions)
+            implements Fault {}
 
     /** Other work takes {@code share} of every core, on each machine with an agent in the regions. */
-    record Load(int from, int to, double share, List<String> regions) implements Fault {
+    @Kind(
+            name = "load",
+            meaning = "other work takes CPU time from the agents; needs `machines`",
+            example = "from: 10, to: 60, share: 0.8")
+    record Load(
+            Rounds rounds,
+            @Key(value = "the fraction of every core that it takes, below 1", byDefault = "0.5")
+            double share,
+            @Region List<String> regions)
+            implements Fault {
         public Load {
             if (share <= 0 || share >= 1) {
                 throw new IllegalArgumentException("a load needs a share above 0 and below 1");
@@ -382,7 +436,16 @@ public sealed interface Fault {
     }
 
     /** Disks are full. The agents keep running, but a restart recovers only what was saved before the fault. */
-    record FullDisk(int from, int to, double share, int count, List<String> regions) implements Fault {}
+    @Kind(
+            name = "disk",
+            meaning = "disks are full, so a restart recovers only what was saved earlier",
+            example = "from: 10, to: 60, count: 3")
+    record FullDisk(
+            Rounds rounds,
+            @Share double share,
+            @Count int count,
+            @Region List<String> regions)
+            implements Fault {}
 
     /** The agents from which liars are drawn. */
     enum Role {
@@ -397,14 +460,32 @@ public sealed interface Fault {
     }
 
     /** Members with valid keys behave as Byzantine agents. {@code share} is a fraction of those with the role. */
-    record Lie(int from, int to, double share, int count, Behaviour behaviour, Role of, List<String> regions)
+    @Kind(
+            name = "lie",
+            meaning = "Byzantine members falsify liveness, their state, other agents' entries and leadership",
+            example = "from: 10, to: 60, share: 0.1")
+    record Lie(
+            Rounds rounds,
+            @Share double share,
+            @Count int count,
+            @Key(
+                    value = "what they do; except with `tampering`, they lie until the run ends unless `to` is set,"
+                            + " and are not counted as honest",
+                    byDefault = "tampering")
+            Behaviour behaviour,
+            @Key(
+                    value = "`agents`: any agents; `leaders`: group leaders; `relays`: the other nodes of groups;"
+                            + " `group`: the followers of one group",
+                    byDefault = "agents")
+            Role of,
+            @Region List<String> regions)
             implements Fault {
         /** The end of lies that last as long as the run. */
-        public static final int NEVER = ScenarioKeys.ROUNDS_MAX;
+        public static final int NEVER = Key.ROUNDS_MAX;
 
         /** Creates a fault in which any agents tamper with their datagrams. */
         public Lie(int from, int to, double share, int count, List<String> regions) {
-            this(from, to, share, count, Behaviour.TAMPERING, Role.AGENTS, regions);
+            this(new Rounds(from, to), share, count, Behaviour.TAMPERING, Role.AGENTS, regions);
         }
     }
 }

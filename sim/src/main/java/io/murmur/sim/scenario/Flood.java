@@ -1,18 +1,39 @@
 package io.murmur.sim.scenario;
 
-/**
- * Applications that write as fast as their agents accept it.
- *
- * @param agents the number of agents, from the first, that have such an application
- * @param from the first round that is preceded by writes
- * @param to the last such round
- * @param perRound the most entries that each application writes before a round
- * @param keys the number of distinct keys, which are overwritten
- * @param lagRoundsMax the rounds within which a write must reach all agents
- */
-public record Flood(int agents, int from, int to, int perRound, int valueBytes, int keys, int lagRoundsMax) {
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Property;
+
+/** Applications that write as fast as their agents accept it. */
+public record Flood(
+        @Key("the number of agents, from the first, that have a noisy application")
+        int agents,
+        @Key(value = "the first round that is preceded by writes", max = Key.ROUNDS_MAX)
+        int from,
+        @Key(
+                value = "the last round that is preceded by writes",
+                follows = "from",
+                max = Key.ROUNDS_MAX,
+                shownDefault = "as `from`",
+                example = "200")
+        int to,
+        @Key(
+                value = "the most entries that each writes before a round",
+                byDefault = "256",
+                min = Flood.BATCH,
+                max = 100_000)
+        int perRound,
+        @Key(value = "the size of a value", byDefault = "40", max = 16_384)
+        int valueBytes,
+        @Key(value = "the number of keys, which are overwritten", byDefault = "2048", min = Flood.BATCH, max = 100_000)
+        int keys,
+        @Key(
+                value = "the rounds within which a write must reach all agents",
+                byDefault = "15",
+                min = 1,
+                max = Key.ROUNDS_MAX)
+        int lagRoundsMax) {
     /** No flood. The other components are the defaults. */
-    public static final Flood NONE = new Flood(0, 0, 0, 256, 40, 2_048, 15);
+    public static final Flood NONE = Property.defaults(Flood.class);
 
     /** The entries of one write. */
     public static final int BATCH = 64;

@@ -40,7 +40,7 @@ public final class KeyOverrides {
             if (steps.contains("")) {
                 throw new ScenarioException(at + ": expected a key such as network.loss or faults.0.share");
             }
-            changed = new YamlNode(set(changed, each.getKey(), steps, each.getValue()), "", root.document());
+            changed = new YamlNode(set(changed, each.getKey(), steps, each.getValue()), "", root.file(), root.document());
         }
         return changed;
     }
@@ -64,7 +64,7 @@ public final class KeyOverrides {
         if (isIndex) {
             throw error(node, "has no item " + step);
         }
-        if (!(node.value() instanceof Yaml.Mapping) && !node.isBlank()) {
+        if (!(node.value() instanceof Yaml.Mapping) && !YamlNode.isBlank(node.value())) {
             throw error(node, "has no key " + step);
         }
         Map<String, Yaml.Field> fields =

@@ -1,32 +1,44 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.config.Records;
+import io.murmur.sim.format.Key;
 import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.Regions;
 import io.murmur.sim.network.Way;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * The network conditions that apply throughout a run.
- *
- * @param loss the fraction of datagrams dropped, 0 to 1
- * @param duplication the fraction delivered twice, 0 to 1
- * @param reordering the fraction delayed and delivered out of order, 0 to 1
- * @param latency the one-way latency within a region; applies only in network timing
- * @param regions the placement of agents
- * @param bandwidth the bytes that each agent can send in a second, or 0 for no limit
- */
+/** The network conditions that apply throughout a run. */
 public record Network(
+        @Key("the fraction of datagrams lost")
         double loss,
+        @Key("the fraction of datagrams delivered twice")
         double duplication,
+        @Key("the fraction of datagrams delayed and delivered out of order")
         double reordering,
+        @Key(
+                value = "the one-way latency, with `timing: network`",
+                shownDefault = "median 0.5 ms, p99 2 ms",
+                example = "{kind: log-normal, medianMillis: 0.5, p99Millis: 2}")
         Latency latency,
+        @Key("with `timing: network`, the bytes per second of the link on which each agent sends, at least 100000;"
+                + " it drops a datagram that would wait for more than 50 ms; 0 for no limit")
+        int bandwidth,
+        @Key(
+                value = "the placement of agents in regions",
+                example = "{names: [europe, america], block: 10, latency: {kind: constant, millis: 40}, ways: [{from:"
+                        + " europe, to: america, loss: 0.02}]}",
+                shownDefault = "one region")
         Regions regions,
-        Obstacles obstacles,
-        int bandwidth) {
+        @Key(
+                value = "NAT and broken links, which spare the first three agents; relays need `settings.pairKeys`",
+                example = "{nat: 0.3, symmetric: 0.5, missingLinks: 0.01}",
+                shownDefault = "all reach all")
+        Obstacles obstacles) {
     private static final double P99 = 0.99;
     private static final long MILLI = 1_000_000L;
 
@@ -34,7 +46,7 @@ public record Network(
     public static final Network LAN = lan(new Latency.LogNormal(MILLI / 2, 2 * MILLI));
 
     public Network(double loss, double duplication, double reordering, Latency latency, Regions regions) {
-        this(loss, duplication, reordering, latency, regions, Obstacles.NONE, 0);
+        this(loss, duplication, reordering, latency, 0, regions, Obstacles.NONE);
     }
 
     private static Network lan(Latency latency) {
@@ -42,7 +54,7 @@ public record Network(
     }
 
     public Network withLoss(double share) {
-        return new Network(share, duplication, reordering, latency, regions, obstacles, bandwidth);
+        return Records.copy(this, Map.of("loss", share));
     }
 
     /** Returns the loss rate of the worst link. */

@@ -11,6 +11,18 @@ import java.util.stream.Collectors;
 public final class PrintedScenario {
     private static final int WIDTH = 110;
     private static final String INDENT = "  ";
+    private static final List<String> SECTIONS = List.of(
+            "settings",
+            "workload",
+            "jobs",
+            "flood",
+            "program",
+            "network",
+            "machines",
+            "facts",
+            "operations",
+            "faults",
+            "expectations");
 
     private final StringBuilder text = new StringBuilder();
 
@@ -22,18 +34,9 @@ public final class PrintedScenario {
                 "# ",
                 "Every key of a scenario for `murmur sim --scenario FILE`, with its default. Omit what you do not"
                         + " need. To use a line like #this, remove the #. Rounds last 200 ms and count from 0.");
-        printed.keys("", ScenarioKeys.SWARM);
-        printed.group(ScenarioKeys.SETTINGS);
-        printed.group(ScenarioKeys.WORKLOAD);
-        printed.group(JobKeys.JOBS);
-        printed.group(FloodKeys.FLOOD);
-        printed.group(ProgramKeys.PROGRAM);
-        printed.group(NetworkKeys.NETWORK);
-        printed.group(MachineKeys.MACHINES);
-        printed.group(OperationKeys.FACTS);
-        printed.list(OperationKeys.KEY);
-        printed.list(FaultKeys.KEY);
-        printed.group(ExpectationKeys.EXPECTATIONS);
+        KeyHelp scenario = KeyHelp.scenario();
+        printed.keys("", scenario.scalars());
+        SECTIONS.stream().map(scenario::key).forEach(printed::section);
         return printed.text.toString();
     }
 
@@ -56,36 +59,37 @@ public final class PrintedScenario {
                 .collect(Collectors.joining(" "));
     }
 
-    private void group(KeyGroup<?> group) {
+    private void section(KeyHelp section) {
         text.append('\n');
-        comment("# ", group.meaning());
-        text.append(group.name()).append(":\n");
-        keys(INDENT, group.keys());
+        comment("# ", section.meaning());
+        if (section.kinds().isEmpty()) {
+            text.append(section.name()).append(":\n");
+            keys(INDENT, section.keys());
+        } else {
+            list(section);
+        }
     }
 
     /** Prints a list whose items have kinds. The keys that kinds share come first. */
-    private void list(Key<?> list) {
-        text.append('\n');
-        comment("# ", list.help().meaning());
-        for (Key<?> key : list.help().keys()) {
+    private void list(KeyHelp list) {
+        for (KeyHelp key : list.keys()) {
             commentOn("#   ", key);
-            nested("#" + INDENT, key.help());
+            nested("#" + INDENT, key);
         }
         text.append(list.name()).append(":\n");
-        for (KeyGroup<?> kind : list.help().kinds()) {
-            variant(INDENT, kind, list.help());
+        for (KeyHelp kind : list.kinds()) {
+            variant(INDENT, kind, list);
             text.append(INDENT).append("#- ").append(kind.example()).append('\n');
         }
     }
 
-    private void keys(String indent, List<Key<?>> keys) {
-        for (Key<?> key : keys) {
-            KeyHelp help = key.help();
+    private void keys(String indent, List<KeyHelp> keys) {
+        for (KeyHelp help : keys) {
             boolean literal = help.hasLiteralDefault();
             text.append(indent.isEmpty() ? "\n" : "");
             comment(indent + "# ", describe(help, !literal));
             nested(indent + "#", help);
-            text.append(indent + (literal ? "" : "#") + key.name() + ": ")
+            text.append(indent + (literal ? "" : "#") + help.name() + ": ")
                     .append(literal ? help.defaultValue() : help.example())
                     .append('\n');
         }
@@ -93,20 +97,20 @@ public final class PrintedScenario {
 
     /** Lists the nested keys and the variants of a value, as comments. */
     private void nested(String prefix, KeyHelp help) {
-        for (Key<?> key : help.keys()) {
+        for (KeyHelp key : help.keys()) {
             commentOn(prefix + INDENT + " ", key);
-            nested(prefix + INDENT, key.help());
+            nested(prefix + INDENT, key);
         }
         help.kinds().forEach(kind -> variant(prefix.substring(0, prefix.length() - 1), kind, help));
     }
 
-    private void variant(String indent, KeyGroup<?> kind, KeyHelp list) {
+    private void variant(String indent, KeyHelp kind, KeyHelp list) {
         comment(indent + "# ", kind.name() + ": " + kind.meaning());
         kind.keys().stream().filter(key -> !list.hasKey(key)).forEach(key -> commentOn(indent + "#   ", key));
     }
 
-    private void commentOn(String prefix, Key<?> key) {
-        comment(prefix, key.name() + ": " + describe(key.help(), true));
+    private void commentOn(String prefix, KeyHelp key) {
+        comment(prefix, key.name() + ": " + describe(key, true));
     }
 
     private static String describe(KeyHelp help, boolean withDefault) {

@@ -1,8 +1,10 @@
 package io.murmur.sim.scenario;
 
 import static io.murmur.sim.engine.Plan.ELECTED_AGENTS_MAX;
-import static io.murmur.sim.scenario.ScenarioKeys.AGENTS_MAX;
+import static io.murmur.sim.format.Key.AGENTS_MAX;
+import static java.util.Map.entry;
 
+import io.murmur.config.Records;
 import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
@@ -11,6 +13,8 @@ import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.facts.FactPlan;
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Property;
 import io.murmur.sim.liar.Behaviour;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.Ways;
@@ -18,7 +22,9 @@ import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.program.ProgramPlan;
 import io.murmur.sim.program.SwarmPrograms;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,42 +32,85 @@ import org.jspecify.annotations.Nullable;
  * The definition of a simulation: the swarm, its network, the workload, the faults and the expectations.
  *
  * @param name the name or path with which the run is replayed
- * @param agents the initial number of agents
- * @param places the maximum number of agents, including those that join later, but not the jobs; at least
- *     {@code agents}
- * @param fanout peers contacted per round; 0 lets the agents tune it
- * @param seed the default random seed, which an option can override
- * @param roundsMax the maximum length of the run
- * @param summary a human-readable description of the expected outcome; may be empty
- * @param program what every agent runs, or {@link ProgramPlan#NONE}
- * @param machines the machines on which the agents run, or {@link MachinePlan#NONE}
- * @param jobs the members that come and go, or {@link JobPlan#NONE}
- * @param flood the noisy applications, or {@link Flood#NONE}
  */
 public record Scenario(
         String name,
-        int agents,
-        int places,
-        Bootstrap bootstrap,
-        Topology topology,
-        int fanout,
-        TimingKind timing,
-        long seed,
-        int roundsMax,
-        Tuning tuning,
-        Network network,
-        Workload workload,
-        List<Fault> faults,
-        Expectations expectations,
+        @Key(
+                value = "a description of the expected outcome, printed with the result",
+                range = "text",
+                example = "What happens, and what to expect.")
         String summary,
-        FactPlan facts,
-        List<Operation> operations,
-        ProgramPlan program,
+        @Key(
+                value = "the initial number of agents",
+                byDefault = "100",
+                min = 1,
+                max = Key.AGENTS_MAX,
+                alwaysWritten = true)
+        int agents,
+        @Key(
+                value = "the maximum number of agents, including those that join, but not jobs; required if a `join`"
+                        + " has a `share`",
+                byDefault = "100",
+                follows = "agents",
+                min = 1,
+                max = Key.AGENTS_MAX,
+                shownDefault = "as needed",
+                example = "200")
+        int places,
+        @Key(
+                value = "`known`: agents know their peers and are active, and a tree has yet to elect; `seeds`: all"
+                        + " start at once and know a few seeds; `resting`: the swarm has long been idle; `elected`:"
+                        + " a resting tree",
+                byDefault = "known",
+                shownDefault = "`elected` in a tree, else `known`",
+                example = "known")
+        Bootstrap bootstrap,
+        @Key(value = "`flat`, or `hierarchical`: a tree of groups", byDefault = "flat")
+        Topology topology,
+        @Key(value = "peers contacted per round; 0 lets agents tune it", byDefault = "3", max = 31)
+        int fanout,
+        @Key(
+                value = "`lockstep`: synchronous rounds of 200 ms; `network`: latencies and independent timers",
+                byDefault = "lockstep")
+        TimingKind timing,
+        @Key(value = "the random seed", byDefault = "1", min = Long.MIN_VALUE, max = Long.MAX_VALUE)
+        long seed,
+        @Key(
+                value = "the maximum length of the run, in rounds",
+                byDefault = "100",
+                min = 1,
+                max = Key.ROUNDS_MAX,
+                alwaysWritten = true)
+        int roundsMax,
+        @Key(value = "Overrides of the agents' default settings.", name = "settings")
+        Tuning tuning,
+        @Key("Network conditions throughout the run.")
+        Network network,
+        @Key("Machines with limited CPU, on which inputs take time and wait. Needs `timing: network`.")
         MachinePlan machines,
+        @Key("What applications write. Each write goes to a random agent.")
+        Workload workload,
+        @Key("Members that join without a disk, register the service `job`, live briefly and never return.")
         JobPlan jobs,
-        Flood flood) {
+        @Key("Applications that write batches as fast as their agents accept them, beside a quiet one.")
+        Flood flood,
+        @Key("A Java program that every agent runs.")
+        ProgramPlan program,
+        @Key("What every agent publishes in its group, or to a flat swarm. In an elected tree, it is in place at the"
+                + " start.")
+        FactPlan facts,
+        @Key("What agents are asked to do. Each has a kind and a time.")
+        List<Operation> operations,
+        @Key("The faults to inject. Each has a kind and a time.")
+        List<Fault> faults,
+        @Key("Checks in addition to the invariants. Unless stated otherwise, rounds count from the last fault; 0"
+                + " disables a check.")
+        Expectations expectations) {
     /** The name of the default scenario, which has no file. */
     public static final String UPDATE = "update";
+
+    /** What a file without keys would stand for. */
+    static final Scenario DEFAULT = Property.defaults(Scenario.class, Network.LAN);
 
     private static final int FANOUT_DEFAULT = 3;
     /** Rounds that a preformed tree needs to elect its leaders and settle. */
@@ -126,63 +175,21 @@ public record Scenario(
         operations = List.copyOf(operations);
     }
 
-    /** Creates a scenario without a summary, facts, operations or a program. */
-    public Scenario(
-            String name,
-            int agents,
-            int places,
-            Bootstrap bootstrap,
-            Topology topology,
-            int fanout,
-            TimingKind timing,
-            long seed,
-            int roundsMax,
-            Tuning tuning,
-            Network network,
-            Workload workload,
-            List<Fault> faults,
-            Expectations expectations) {
-        this(
-                name,
-                agents,
-                places,
-                bootstrap,
-                topology,
-                fanout,
-                timing,
-                seed,
-                roundsMax,
-                tuning,
-                network,
-                workload,
-                faults,
-                expectations,
-                "",
-                FactPlan.NONE,
-                List.of(),
-                ProgramPlan.NONE,
-                MachinePlan.NONE,
-                JobPlan.NONE,
-                Flood.NONE);
-    }
-
     /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
     public static Scenario update(int agents, int fanout, TimingKind timing, double loss) {
-        return new Scenario(
-                UPDATE,
-                agents,
-                agents,
-                Bootstrap.KNOWN,
-                Topology.FLAT,
-                fanout,
-                timing,
-                1,
-                roundsMax(agents, fanout, loss),
-                Tuning.NONE,
-                Network.LAN.withLoss(loss),
-                Workload.ONE_UPDATE,
-                List.of(),
-                Expectations.ARRIVAL);
+        return DEFAULT.with(Map.of(
+                "name", UPDATE,
+                "agents", agents,
+                "places", agents,
+                "fanout", fanout,
+                "timing", timing,
+                "roundsMax", roundsMax(agents, fanout, loss),
+                "network", Network.LAN.withLoss(loss)));
+    }
+
+    /** Returns a copy with other values for the named components. */
+    Scenario with(Map<String, ?> changes) {
+        return Records.copy(this, changes);
     }
 
     private static int roundsMax(int agents, int fanout, double loss) {
@@ -202,11 +209,10 @@ public record Scenario(
         if (faults.stream().anyMatch(fault -> fault instanceof Fault.Join join && join.share() > 0)) {
             return grownTo(number);
         }
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.agents = number;
-        copy.places = number + places - agents;
-        copy.roundsMax = Math.max(roundsMax, roundsNeeded(number, fanout, network.loss()));
-        return copy.build();
+        return with(Map.of(
+                "agents", number,
+                "places", number + places - agents,
+                "roundsMax", Math.max(roundsMax, roundsNeeded(number, fanout, network.loss()))));
     }
 
     private Scenario grownTo(int number) {
@@ -218,19 +224,15 @@ public record Scenario(
                 .mapToInt(Fault::to)
                 .max()
                 .orElse(0);
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.places = number;
-        copy.roundsMax = roundsMax + Math.max(0, end - quiescentFrom());
-        copy.faults = longer;
-        return copy.build();
+        return with(Map.of(
+                "places", number,
+                "roundsMax", roundsMax + Math.max(0, end - quiescentFrom()),
+                "faults", longer));
     }
 
     /** Returns a copy with other faults and another {@code roundsMax}. */
     public Scenario withFaults(List<Fault> others, int end) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.faults = others;
-        copy.roundsMax = end;
-        return copy.build();
+        return with(Map.of("faults", others, "roundsMax", end));
     }
 
     /**
@@ -250,42 +252,31 @@ public record Scenario(
         if (jobs.isSet() || others.jobs.isSet()) {
             throw new IllegalArgumentException("a saved swarm cannot start another scenario if either has jobs");
         }
-        Network links = others.network;
-        return new Scenario(
-                name,
-                others.agents,
-                others.places,
-                Bootstrap.KNOWN,
-                others.topology,
-                fanout,
-                others.timing,
-                others.seed,
-                Math.max(roundsMax, others.roundsNeeded(others.agents, fanout, network.loss())),
-                others.tuning,
-                new Network(
-                        network.loss(),
-                        network.duplication(),
-                        network.reordering(),
-                        links.latency(),
-                        links.regions(),
-                        links.obstacles(),
-                        links.bandwidth()),
-                workload,
-                faults,
-                expectations,
-                summary,
-                others.facts,
-                operations,
-                program,
-                others.machines,
-                jobs,
-                flood);
+        Network links = Records.copy(
+                others.network,
+                Map.of(
+                        "loss", network.loss(),
+                        "duplication", network.duplication(),
+                        "reordering", network.reordering()));
+        int needed = others.roundsNeeded(others.agents, fanout, network.loss());
+        return others.with(Map.ofEntries(
+                entry("name", name),
+                entry("summary", summary),
+                entry("bootstrap", Bootstrap.KNOWN),
+                entry("fanout", fanout),
+                entry("roundsMax", Math.max(roundsMax, needed)),
+                entry("network", links),
+                entry("workload", workload),
+                entry("jobs", jobs),
+                entry("flood", flood),
+                entry("program", program),
+                entry("operations", operations),
+                entry("faults", faults),
+                entry("expectations", expectations)));
     }
 
     public Scenario withProgram(ProgramPlan another) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.program = another;
-        return copy.build();
+        return with(Map.of("program", another));
     }
 
     /**
@@ -305,35 +296,26 @@ public record Scenario(
     }
 
     public Scenario withSeed(long another) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.seed = another;
-        return copy.build();
+        return with(Map.of("seed", another));
     }
 
     public Scenario withFanout(int contacts) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.fanout = contacts;
-        return copy.build();
+        return with(Map.of("fanout", contacts));
     }
 
     /** Returns a copy with another topology. If the tree has to elect its leaders, writes wait for that. */
     public Scenario withTopology(Topology kind) {
         boolean elects = kind == Topology.HIERARCHICAL && topology == Topology.FLAT && !bootstrap.isAtRest();
         int settle = elects ? SETTLE_ROUNDS : 0;
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.topology = kind;
-        copy.roundsMax = roundsMax + settle;
-        copy.workload = workload.delayedBy(settle);
-        return copy.build();
+        return with(Map.of("topology", kind, "roundsMax", roundsMax + settle, "workload", workload.delayedBy(settle)));
     }
 
     /** Returns a copy with another start. Elected leaders imply a tree, in which writes need not wait. */
     public Scenario withBootstrap(Bootstrap kind) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.bootstrap = kind;
-        copy.roundsMax += kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0;
-        copy.topology = kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology;
-        return copy.build();
+        return with(Map.of(
+                "bootstrap", kind,
+                "roundsMax", roundsMax + (kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0),
+                "topology", kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology));
     }
 
     /** Returns a copy whose writes wait until a swarm has joined through its seeds, or has split its groups to size. */
@@ -341,23 +323,17 @@ public record Scenario(
         HierarchySettings tree = hierarchy();
         boolean splits = tree != null && !Plan.startsWithinBounds(agents, tree);
         int rounds = bootstrap != Bootstrap.SEEDS && !splits ? 0 : tree == null ? JOIN_ROUNDS : FORM_ROUNDS;
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.roundsMax = roundsMax + rounds;
-        copy.workload = workload.delayedBy(rounds);
-        return copy.build();
+        return with(Map.of("roundsMax", roundsMax + rounds, "workload", workload.delayedBy(rounds)));
     }
 
     public Scenario withTiming(TimingKind kind) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.timing = kind;
-        return copy.build();
+        return with(Map.of("timing", kind));
     }
 
     public Scenario withLoss(double share) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.roundsMax = Math.max(roundsMax, roundsNeeded(agents, fanout, share));
-        copy.network = network.withLoss(share);
-        return copy.build();
+        return with(Map.of(
+                "roundsMax", Math.max(roundsMax, roundsNeeded(agents, fanout, share)),
+                "network", network.withLoss(share)));
     }
 
     /** Returns the settings of all agents. In a tree, the send limit comes from the tree's settings. */
@@ -467,26 +443,20 @@ public record Scenario(
     public Scenario withLiars(@Nullable Double share, @Nullable Behaviour behaviour) {
         List<Fault> all = new ArrayList<>(faults);
         if (all.stream().noneMatch(Fault.Lie.class::isInstance)) {
-            all.add(new Fault.Lie(0, Fault.Lie.NEVER, 0, 1, Behaviour.HIDING, Fault.Role.AGENTS, List.of()));
+            Rounds always = new Rounds(0, Fault.Lie.NEVER);
+            all.add(new Fault.Lie(always, 0, 1, Behaviour.HIDING, Fault.Role.AGENTS, List.of()));
         }
-        all.replaceAll(fault -> fault instanceof Fault.Lie lie
-                ? new Fault.Lie(
-                        lie.from(),
-                        lie.to(),
-                        share == null ? lie.share() : share,
-                        share == null ? lie.count() : 0,
-                        behaviour == null ? lie.behaviour() : behaviour,
-                        lie.of(),
-                        lie.regions())
-                : fault);
+        Map<String, Object> changes = new HashMap<>(share == null ? Map.of() : Map.of("share", share, "count", 0));
+        if (behaviour != null) {
+            changes.put("behaviour", behaviour);
+        }
+        all.replaceAll(fault -> fault instanceof Fault.Lie lie ? Records.copy(lie, changes) : fault);
         return withFaults(all, roundsMax);
     }
 
     /** Returns a copy whose agents use pair keys, or do not. */
     public Scenario withPairKeys(boolean used) {
-        ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.tuning = tuning.withPairKeys(used);
-        return copy.build();
+        return with(Map.of("tuning", Records.copy(tuning, Map.of("pairKeys", used))));
     }
 
     /** Returns the longest simulated time that the run can take, with the time that it skips. */

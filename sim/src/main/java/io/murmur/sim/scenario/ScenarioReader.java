@@ -3,6 +3,7 @@ package io.murmur.sim.scenario;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.murmur.sim.format.Property;
 import java.util.List;
 import java.util.Map;
 
@@ -101,7 +102,7 @@ public final class ScenarioReader {
 
     /** The top-level keys of a scenario. */
     public static final List<String> TOP_KEYS =
-            ScenarioKeys.ROOT.keys().stream().map(Key::name).toList();
+            Property.of(Scenario.class).stream().map(Property::name).toList();
 
     private ScenarioReader() {}
 
@@ -128,7 +129,7 @@ public final class ScenarioReader {
 
     /** Returns whether the scenario that {@link #read} would read sets {@code bootstrap}. */
     public static boolean setsBootstrap(String nameOrFile) {
-        return Section.of(YamlNode.parse(nameOrFile, text(nameOrFile))).has(ScenarioKeys.BOOTSTRAP.name());
+        return YamlNode.parse(nameOrFile, text(nameOrFile)).keys().contains("bootstrap");
     }
 
     /** Reads a scenario from its keys and values, with other values for some keys. */
@@ -144,20 +145,18 @@ public final class ScenarioReader {
         String source = overrides.isEmpty()
                 ? file
                 : overrides.entrySet().stream().map(Object::toString).collect(joining(", ", file + " with ", ""));
-        Section root = Section.of(new KeyOverrides(source, overrides).applyTo(YamlNode.parse(file, text)));
-        if (root.isEmpty()) {
-            throw root.place().expected("at least one key, such as agents; the file is empty");
-        }
+        YamlNode root = new KeyOverrides(source, overrides).applyTo(YamlNode.parse(file, text));
+        root.requireKeys("agents");
         try {
-            Scenario scenario = ScenarioKeys.ROOT.read(root, Map.of("name", name));
-            List<String> problems = ScenarioValidator.problems(scenario, FaultKeys.byListItem(root));
+            ScenarioBinder binder = new ScenarioBinder(root, name);
+            Scenario scenario = binder.scenario();
+            List<String> problems = ScenarioValidator.problems(scenario, binder.repetitions());
             if (!problems.isEmpty()) {
                 throw new ScenarioException(source + ": " + String.join("; ", problems));
             }
             return scenario;
         } catch (IllegalArgumentException impossible) {
-            throw new ScenarioException(
-                    source + ": expected something possible: " + impossible.getMessage(), impossible);
+            throw new ScenarioException(source + ": " + impossible.getMessage(), impossible);
         }
     }
 }

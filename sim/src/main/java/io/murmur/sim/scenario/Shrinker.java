@@ -20,16 +20,16 @@ import java.util.stream.Stream;
 public final class Shrinker {
     /** Keys that define the kind of swarm. They are never removed or halved. */
     private static final Set<String> FIXED_KEYS = Set.of(
-            ScenarioKeys.AGENTS.name(),
-            ScenarioKeys.PLACES.name(),
-            ScenarioKeys.ROUNDS.name(),
+            "agents",
+            "places",
+            "roundsMax",
             "bootstrap",
             "topology",
             "timing",
             "fanout",
             "seed",
-            KeyGroup.KIND,
-            FaultKeys.REGION.name()); // without it, the fault would affect all regions
+            "kind",
+            "region"); // without it, the fault would affect all regions
 
     /** Keys whose defaults make a fault endless or worse, or an expectation premature. That would be another failure. */
     private static final Set<String> KEPT_KEYS = Set.of(
@@ -55,8 +55,8 @@ public final class Shrinker {
         this.fails = fails;
         this.timedOut = timedOut;
         this.tailRounds = failing.roundsMax() - failing.quiescentFrom();
-        this.tree = ScenarioKeys.ROOT.write(failing);
-        tree.remove(ScenarioKeys.SUMMARY.name()); // it would describe faults that have been removed
+        this.tree = ScenarioWriter.tree(failing);
+        tree.remove("summary"); // it would describe faults that have been removed
         this.smallest = failing;
     }
 
@@ -90,7 +90,7 @@ public final class Shrinker {
         try {
             Scenario scenario = read(changed);
             if (tailRounds >= 0 && scenario.quiescentFrom() + tailRounds < scenario.roundsMax()) {
-                changed.put(ScenarioKeys.ROUNDS.name(), scenario.quiescentFrom() + tailRounds);
+                changed.put("roundsMax", scenario.quiescentFrom() + tailRounds);
                 scenario = read(changed);
             }
             int left = scenario.roundsMax() - scenario.quiescentFrom();
@@ -137,7 +137,7 @@ public final class Shrinker {
     private boolean fewerJobs() {
         boolean shrunk = false;
         while (smallest.jobs().count() > 1
-                && tryChange(changed -> changed.withObjectProperty(JobKeys.JOBS.name())
+                && tryChange(changed -> changed.withObjectProperty("jobs")
                         .put("perRound", smallest.jobs().perRound() / 2))) {
             shrunk = true;
         }
@@ -149,16 +149,16 @@ public final class Shrinker {
         boolean shrunk = false;
         while (tailRounds < 0
                 && tryChange(
-                        changed -> changed.put(ScenarioKeys.ROUNDS.name(), Math.max(1, smallest.roundsMax() / 2)))) {
+                        changed -> changed.put("roundsMax", Math.max(1, smallest.roundsMax() / 2)))) {
             shrunk = true;
         }
         return shrunk;
     }
 
     private void remove(ObjectNode changed, int agents) {
-        changed.put(ScenarioKeys.AGENTS.name(), smallest.agents() - agents);
-        if (changed.has(ScenarioKeys.PLACES.name())) {
-            changed.put(ScenarioKeys.PLACES.name(), smallest.places() - agents);
+        changed.put("agents", smallest.agents() - agents);
+        if (changed.has("places")) {
+            changed.put("places", smallest.places() - agents);
         }
     }
 
@@ -180,7 +180,7 @@ public final class Shrinker {
     }
 
     private static ArrayNode faults(ObjectNode scenario) {
-        return scenario.get(FaultKeys.KEY.name()) instanceof ArrayNode faults ? faults : scenario.arrayNode();
+        return scenario.get("faults") instanceof ArrayNode faults ? faults : scenario.arrayNode();
     }
 
     /** Removes single keys, and descends into those that cannot be removed. */
@@ -212,9 +212,7 @@ public final class Shrinker {
     private boolean lowerNumbers(JsonNode node, List<String> path) {
         boolean shrunk = false;
         for (String name : names(node)) {
-            boolean fixed = name.equals(ExpectationKeys.EXPECTATIONS.name())
-                    || name.equals(ScenarioKeys.SETTINGS.name())
-                    || name.equals("operations");
+            boolean fixed = name.equals("expectations") || name.equals("settings") || name.equals("operations");
             if (FIXED_KEYS.contains(name) || fixed) {
                 continue;
             }

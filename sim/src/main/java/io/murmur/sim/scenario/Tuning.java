@@ -1,54 +1,86 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.config.Records;
 import io.murmur.hierarchical.tree.election.ElectionSettings;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.spread.SpreadSettings;
+import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.membership.MembershipSettings;
 import io.murmur.protocol.state.Limits;
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Property;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Overrides of the agents' LAN defaults. A value of 0 keeps the default.
  *
- * @param tombstoneMillis how long tombstones are retained
- * @param newsMax the maximum number of unsent writes before further ones are rejected
- * @param payloadsMax in a tree, the maximum number of datagrams with entries that an agent sends per interval
- * @param datagramsMax in a tree, the maximum number of datagrams of any kind that an agent sends per interval
  * @param groupMax the maximum size of a group; the minimum is a quarter of it
- * @param bandwidth in a tree, the maximum number of bytes that an agent sends per second
- * @param pairKeys whether pair keys prove the sender of each datagram
- * @param slowdown the factor on the intervals of probes, reports and heartbeats, and on the timeouts that depend on them
- * @param forgetMillis how long dead members and lost groups are remembered
- * @param entriesMax the maximum number of entries
- * @param entriesByAgent the same for each agent in turn
- * @param memoryByAgent the maximum memory of each agent's entries in turn, in bytes
- * @param capacityBytes the swarm's capacity, as memory
- * @param eagerBytesMax the size up to which large values are fetched without a read
- * @param storeByAgent the total size of the large values that each agent in turn can store
  */
 public record Tuning(
+        @Key("how long tombstones are retained, in ms; if this and `forgetMillis` are 0, they stay for 30 days or"
+                + " until room is short")
         long tombstoneMillis,
+        @Key("the maximum number of unsent writes before an agent rejects more; 0 for the agent's default")
         int newsMax,
+        @Key("in a tree, a further send limit per round for datagrams with entries; 0 for none")
         int payloadsMax,
+        @Key("in a tree, a further send limit per round for all datagrams; 0 for none")
         int datagramsMax,
+        @Key(value = "the maximum size of a group; 0 for the agent's default", max = Ids.MAX)
         int groupMax,
+        @Key("in a tree, the send limit in bytes per second, at least 262144; 0 for the agent's default")
         int bandwidth,
+        @Key("whether pair keys prove the sender of each datagram, as with `security.envelopeMin: 3`")
         boolean pairKeys,
+        @Key(
+                value = "multiplies `membership.probeInterval`, and `report`, `heartbeat`, `lease`, `vanished` and"
+                        + " `orphan` of `tree`, so that an idle swarm costs less to simulate",
+                byDefault = "1",
+                min = 1,
+                max = Tuning.SLOWDOWN_MAX)
         int slowdown,
+        @Key("how long dead members and lost groups are remembered, in ms; 0 for the agent's default")
         long forgetMillis,
+        @Key(
+                value = "the number of entries, including tombstones, at which writes stop; 0 for the agent's default",
+                max = Limits.ENTRIES_CEILING)
         int entriesMax,
+        @Key(
+                value = "a list with the `entriesMax` of each agent, which repeats if it is too short; 0 for"
+                        + " `entriesMax`",
+                byDefault = "0",
+                max = Limits.ENTRIES_CEILING,
+                oneOrMore = true,
+                range = "numbers")
         List<Integer> entriesByAgent,
+        @Key(
+                value = "such a list with the memory for each agent's entries, in bytes, of which an entry takes its"
+                        + " length and 256; 0 for no limit",
+                byDefault = "0",
+                oneOrMore = true,
+                range = "numbers")
         List<Integer> memoryByAgent,
+        @Key("the swarm's capacity, counted as in `memoryByAgent`: writes stop there instead of at each agent's own"
+                + " limits; 0 for none")
         int capacityBytes,
+        @Key("`gossip.contentMax`: the size up to which large values are fetched without a read, in bytes; 0 for the"
+                + " agent's default")
         int eagerBytesMax,
+        @Key(
+                value = "such a list as `entriesByAgent` with the total size of the large values that each agent can"
+                        + " store, in bytes; a write that does not fit is given up; 0 for no limit",
+                byDefault = "0",
+                oneOrMore = true,
+                range = "numbers")
         List<Integer> storeByAgent) {
     /** No overrides. */
-    public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
+    public static final Tuning NONE = Property.defaults(Tuning.class);
 
     /** A lease lasts at most a minute. */
     static final int SLOWDOWN_MAX = 40;
@@ -57,45 +89,6 @@ public record Tuning(
     private static final int PAIRS_MAX = 4_096;
 
     private static final long MILLI = 1_000_000L;
-
-    /** Creates overrides that keep the default bandwidth. */
-    public Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
-        this(
-                tombstoneMillis,
-                newsMax,
-                payloadsMax,
-                datagramsMax,
-                groupMax,
-                0,
-                false,
-                1,
-                0,
-                0,
-                List.of(0),
-                List.of(0),
-                0,
-                0,
-                List.of(0));
-    }
-
-    Tuning withPairKeys(boolean used) {
-        return new Tuning(
-                tombstoneMillis,
-                newsMax,
-                payloadsMax,
-                datagramsMax,
-                groupMax,
-                bandwidth,
-                used,
-                slowdown,
-                forgetMillis,
-                entriesMax,
-                entriesByAgent,
-                memoryByAgent,
-                capacityBytes,
-                eagerBytesMax,
-                storeByAgent);
-    }
 
     /** Returns the limits of each agent in turn, or none if all have those of {@link #settings}. */
     public List<Limits> limitsByAgent() {
@@ -115,12 +108,11 @@ public record Tuning(
     }
 
     private static Limits limited(Limits all, int entries, long memoryBytes) {
-        return new Limits(
-                all.keyBytesMax(),
-                all.valueBytesMax(),
-                entries == 0 ? all.entriesMax() : entries,
-                all.stateBytesMax(),
-                memoryBytes == 0 ? all.memoryBytesMax() : memoryBytes);
+        return Records.copy(
+                all,
+                Map.of(
+                        "entriesMax", entries == 0 ? all.entriesMax() : entries,
+                        "memoryBytesMax", memoryBytes == 0 ? all.memoryBytesMax() : memoryBytes));
     }
 
     /** Returns the number of pair keys that an agent retains; 0 if it uses none. */
@@ -159,64 +151,38 @@ public record Tuning(
     }
 
     private MembershipSettings slowed(MembershipSettings lan) {
-        return new MembershipSettings(
-                lan.probeIntervalNanos() * slowdown,
-                lan.probeTimeoutNanos(),
-                lan.indirectProbes(),
-                lan.suspicionScale(),
-                lan.suspicionFactorMax(),
-                lan.confirmations(),
-                lan.eagerProbes(),
-                lan.awarenessMax(),
-                lan.joinRetryNanos(),
-                lan.healIntervalNanos(),
-                forgetNanos(lan.forgetNanos()),
-                lan.membersMax());
+        return Records.copy(
+                lan,
+                Map.of(
+                        "probeIntervalNanos", lan.probeIntervalNanos() * slowdown,
+                        "forgetNanos", forgetNanos(lan.forgetNanos())));
     }
 
     private ElectionSettings slowed(ElectionSettings lan) {
-        return new ElectionSettings(
-                lan.heartbeatNanos() * slowdown,
-                lan.leaseNanos() * slowdown,
-                lan.clockDrift(),
-                lan.candidacyNanos(),
-                lan.stepNanos(),
-                lan.spreadNanos(),
-                lan.handOverMargin(),
-                lan.handOverAfterNanos(),
-                lan.directMax(),
-                lan.collectNanos());
+        return Records.copy(
+                lan,
+                Map.of(
+                        "heartbeatNanos", lan.heartbeatNanos() * slowdown,
+                        "leaseNanos", lan.leaseNanos() * slowdown));
     }
 
     private FormationSettings slowed(FormationSettings lan) {
-        return new FormationSettings(
-                lan.groupMax(),
-                lan.groupMin(),
-                lan.reportNanos() * slowdown,
-                lan.vanishedNanos() * slowdown,
-                lan.orphanNanos() * slowdown,
-                lan.nearNanos(),
-                forgetNanos(lan.forgetNanos()),
-                lan.tellings(),
-                lan.relays());
+        return Records.copy(
+                lan,
+                Map.of(
+                        "reportNanos", lan.reportNanos() * slowdown,
+                        "vanishedNanos", lan.vanishedNanos() * slowdown,
+                        "orphanNanos", lan.orphanNanos() * slowdown,
+                        "forgetNanos", forgetNanos(lan.forgetNanos())));
     }
 
     private GossipSettings tuned(GossipSettings gossip) {
-        return new GossipSettings(
-                gossip.fanout(),
-                gossip.intervalNanos(),
-                gossip.newsIntervalNanos(),
-                gossip.hotIntervalNanos(),
-                gossip.quietRounds(),
-                gossip.quietIntervalNanosMax(),
-                gossip.uniformShare(),
-                newsMax == 0 ? gossip.newsMax() : newsMax,
-                gossip.datagramsPerContact(),
-                gossip.repairsPerInterval(),
-                gossip.driftNanosMax(),
-                tombstoneMillis == 0 ? gossip.tombstoneNanos() : tombstoneMillis * MILLI,
-                tombstoneMillis == 0 && forgetMillis == 0 ? gossip.horizonNanos() : 0,
-                eagerBytesMax == 0 ? gossip.contentBytesMax() : eagerBytesMax,
-                gossip.convergenceSamples());
+        return Records.copy(
+                gossip,
+                Map.of(
+                        "newsMax", newsMax == 0 ? gossip.newsMax() : newsMax,
+                        "tombstoneNanos", tombstoneMillis == 0 ? gossip.tombstoneNanos() : tombstoneMillis * MILLI,
+                        "horizonNanos", tombstoneMillis == 0 && forgetMillis == 0 ? gossip.horizonNanos() : 0,
+                        "contentBytesMax", eagerBytesMax == 0 ? gossip.contentBytesMax() : eagerBytesMax));
     }
 }

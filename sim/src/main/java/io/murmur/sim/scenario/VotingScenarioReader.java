@@ -1,19 +1,27 @@
 package io.murmur.sim.scenario;
 
+import static io.murmur.sim.format.Key.Unit.DURATION;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import io.murmur.config.Scalars;
 import io.murmur.sim.decide.BrokenRule;
 import io.murmur.sim.decide.Liars;
 import io.murmur.sim.decide.Lies;
 import io.murmur.sim.decide.TimeSpan;
 import io.murmur.sim.decide.UnstableNetwork;
 import io.murmur.sim.decide.VotingPlan;
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Property;
 import io.murmur.voting.agreement.VoterSet;
+import java.lang.annotation.Retention;
 import java.math.BigDecimal;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +35,49 @@ public final class VotingScenarioReader {
     public static final List<String> BROKEN =
             List.of("forgotten-locks", "forgotten-votes", "low-quorum", "unchecked-signatures");
 
-    private static final int AGENTS_DEFAULT = 10;
-    private static final Duration LONGEST = Duration.ofMinutes(10);
-    private static final Duration SLOWEST = Duration.ofMinutes(1);
+    /** A time since the start of the run. */
+    @Key(unit = DURATION, max = 600)
+    @Retention(RUNTIME)
+    @interface Time {}
+
+    /** The keys of a file. */
+    record Document(
+            @Key(byDefault = "10", min = 1, max = VoterSet.MAX) int agents,
+            @Key List<Group> liars,
+            @Key Links network,
+            @Key Optional<Double> crashes,
+            @Key(hyphens = true) List<BrokenRule> breaks,
+            @Key(byDefault = "1", min = Long.MIN_VALUE, max = Long.MAX_VALUE) long seed) {}
+
+    /** An item under {@code liars}. */
+    record Group(
+            @Key Optional<Lies> kind,
+            @Key(min = 1, max = VoterSet.MAX) Optional<Integer> count,
+            @Key Optional<Double> share,
+            @Time Optional<Long> from,
+            @Time Optional<Long> to) {}
+
+    /** The keys under {@code network}. */
+    record Links(
+            @Key Optional<Double> loss,
+            @Key(unit = DURATION, max = 60) Optional<Long> latency,
+            @Key Optional<Cut> cut,
+            @Time Optional<Long> timely) {
+        UnstableNetwork network() {
+            return new UnstableNetwork(
+                    loss.orElse(null),
+                    latency.orElse(null),
+                    cut.map(Cut::span).orElse(null),
+                    timely.orElse(UnstableNetwork.DEFAULT.timelyNanos()));
+        }
+    }
+
+    /** The keys under {@code network.cut}. */
+    record Cut(@Time long from, @Time Optional<Long> to) {
+        TimeSpan span() {
+            return new TimeSpan(from, to.orElse(Long.MAX_VALUE));
+        }
+    }
 
     private VotingScenarioReader() {}
 
@@ -52,25 +100,22 @@ public final class VotingScenarioReader {
     }
 
     static VotingPlan parse(String file, String text, @Nullable Integer agents) {
-        Section root = Section.of(YamlNode.parse(file, text));
-        if (root.isEmpty()) {
-            throw root.place().expected("at least one key, such as liars; the file is empty");
-        }
+        YamlNode root = YamlNode.parse(file, text);
+        root.requireKeys("liars");
+        KeyBinder<Document> binder = new KeyBinder<>(root, Property.defaults(Document.class));
+        Document document = binder.read();
         try {
-            int written = (int) root.whole("agents", AGENTS_DEFAULT, 1, VoterSet.MAX);
-            int voters = agents == null ? written : agents;
-            List<Liars> liars = root.sections("liars").stream()
-                    .map(section -> liars(section, voters))
+            int voters = agents == null ? document.agents() : agents;
+            List<Liars> liars = IntStream.range(0, document.liars().size())
+                    .mapToObj(i ->
+                            liars(document.liars().get(i), voters, what -> binder.error("liars[" + i + "]", what)))
                     .toList();
-            UnstableNetwork network = network(root.section("network"));
+            UnstableNetwork network = document.network().network();
             boolean canCrash = network.timelyNanos() >= VotingPlan.CRASHING_NANOS;
-            double crashes = root.number("crashes", canCrash ? VotingPlan.CRASHES_DEFAULT : 0, 1);
+            double crashes = document.crashes().orElse(canCrash ? VotingPlan.CRASHES_DEFAULT : 0);
             Set<BrokenRule> breaks = EnumSet.noneOf(BrokenRule.class);
-            root.words("breaks", words(BrokenRule.values()))
-                    .forEach(word -> breaks.add(BrokenRule.valueOf(constant(word))));
-            long seed = root.whole("seed", 1, Long.MIN_VALUE, Long.MAX_VALUE);
-            root.end();
-            VotingPlan plan = new VotingPlan(voters, liars, network, crashes, breaks, seed);
+            breaks.addAll(document.breaks());
+            VotingPlan plan = new VotingPlan(voters, liars, network, crashes, breaks, document.seed());
             for (BrokenRule rule : breaks) {
                 requireEffect(rule, plan);
             }
@@ -80,54 +125,22 @@ public final class VotingScenarioReader {
         }
     }
 
-    private static Liars liars(Section section, int voters) {
-        List<String> kinds = words(Lies.values());
-        if (!section.has("kind")) {
-            throw section.place().expected("a kind: one of " + String.join(", ", kinds));
+    private static Liars liars(Group group, int voters, Function<String, ScenarioException> expected) {
+        String kinds = Stream.of(Lies.values()).map(Scalars::name).collect(Collectors.joining(", "));
+        Lies lies = group.kind().orElseThrow(() -> expected.apply("a kind: one of " + kinds));
+        if (group.count().isPresent() && group.share().isPresent()) {
+            throw expected.apply("either count or share");
         }
-        Lies lies = Lies.valueOf(constant(section.word("kind", "silent", kinds)));
-        int count = count(section, voters);
-        TimeSpan when = lies == Lies.EQUIVOCATE ? TimeSpan.ALWAYS : span(section);
-        section.end();
-        return new Liars(lies, count, when);
-    }
-
-    private static int count(Section section, int voters) {
-        if (section.has("count") && section.has("share")) {
-            throw section.place().expected("either count or share");
+        if (lies == Lies.EQUIVOCATE && (group.from().isPresent() || group.to().isPresent())) {
+            throw expected.apply("neither from nor to: voters equivocate throughout the run");
         }
-        if (!section.has("share")) {
-            return (int) section.whole("count", 1, 1, VoterSet.MAX);
-        }
-        int count = BigDecimal.valueOf(section.share("share"))
-                .multiply(BigDecimal.valueOf(voters))
-                .intValue();
+        int count = group.share()
+                .map(share -> BigDecimal.valueOf(share).multiply(BigDecimal.valueOf(voters)).intValue())
+                .orElse(group.count().orElse(1));
         if (count == 0) {
-            throw section.place().expected("a larger share: this one selects none of " + voters + " agents");
+            throw expected.apply("a larger share: this one selects none of " + voters + " agents");
         }
-        return count;
-    }
-
-    private static UnstableNetwork network(Section section) {
-        UnstableNetwork usual = UnstableNetwork.DEFAULT;
-        UnstableNetwork network = new UnstableNetwork(
-                section.has("loss") ? (Double) section.share("loss") : usual.loss(),
-                section.has("latency") ? (Long) section.nanos("latency", 0, SLOWEST) : usual.slowestNanos(),
-                section.has("cut") ? cut(section.section("cut")) : usual.cut(),
-                section.nanos("timely", usual.timelyNanos(), LONGEST));
-        section.end();
-        return network;
-    }
-
-    private static TimeSpan cut(Section section) {
-        TimeSpan cut = span(section);
-        section.end();
-        return cut;
-    }
-
-    private static TimeSpan span(Section section) {
-        long from = section.nanos("from", 0, LONGEST);
-        return new TimeSpan(from, section.nanos("to", Long.MAX_VALUE, LONGEST));
+        return new Liars(lies, count, new TimeSpan(group.from().orElse(0L), group.to().orElse(Long.MAX_VALUE)));
     }
 
     /**
@@ -141,19 +154,7 @@ public final class VotingScenarioReader {
                 plan.groups().stream().anyMatch(group -> group.lies() == Lies.FORGE) ? "" : "a Byzantine voter forges";
         };
         if (!missing.isEmpty()) {
-            throw new IllegalArgumentException(word(rule) + " has no effect unless " + missing);
+            throw new IllegalArgumentException(Scalars.name(rule) + " has no effect unless " + missing);
         }
-    }
-
-    private static List<String> words(Enum<?>[] constants) {
-        return Arrays.stream(constants).map(VotingScenarioReader::word).toList();
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    private static String constant(String word) {
-        return word.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 }

@@ -1,50 +1,66 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.config.Records;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Limits;
+import io.murmur.sim.format.Key;
+import io.murmur.sim.format.Property;
 import io.murmur.sim.merging.MergingPlan;
+import java.util.Map;
 import java.util.stream.LongStream;
 
-/**
- * The writes of applications. Each write goes to a random agent.
- *
- * @param from the first round that is preceded by writes
- * @param to the last such round, inclusive
- * @param perRound the number of writes before each of these rounds
- * @param valueBytes the size of a value
- * @param valueBytesMax if above {@code valueBytes}, the largest of random sizes
- * @param keys the number of distinct keys, which are overwritten; 0 for a new key on each write
- * @param deletes the fraction of writes that delete an earlier key, 0 to 1
- * @param ending the fraction of values that expire, 0 to 1
- * @param ttlMillis the TTL of expiring values
- * @param ttlMillisMax if above {@code ttlMillis}, the longest of random TTLs
- * @param ephemeral the fraction of values that end with their owner, 0 to 1
- * @param lasting the number of further keys that are written first, and never changed
- * @param churn the fraction of writes that create a further key and delete it at once, 0 to 1
- * @param deletesFrom the first round to which {@code deletes} and {@code churn} apply
- * @param burstRounds the rounds with writes before each pause
- * @param pauseRounds the rounds without writes after each burst
- * @param opinions what each agent also writes to its own key
- * @param merging the changes to values that merge, in the same rounds
- */
+/** The writes of applications. Each write goes to a random agent. */
 public record Workload(
+        @Key("the first round that is preceded by writes")
         int from,
+        @Key(
+                value = "the last round that is preceded by writes",
+                follows = "from",
+                max = Key.ROUNDS_MAX,
+                shownDefault = "as `from`",
+                example = "200")
         int to,
+        @Key(value = "writes before each of these rounds", byDefault = "1")
         int perRound,
+        @Key(value = "the size of a value, in bytes; above 16,384 it is a large value", byDefault = "" + Workload.VALUE_BYTES, max = 1 << 20)
         int valueBytes,
+        @Key(value = "if above `valueBytes`, each size is drawn uniformly between the two", max = 1 << 20)
         int valueBytesMax,
+        @Key("the number of distinct keys, which are overwritten; 0 for a new key on each write")
         int keys,
+        @Key("the fraction of writes that delete an earlier key")
         double deletes,
+        @Key("the fraction of values that expire")
         double ending,
+        @Key(
+                value = "the TTL of expiring values, in ms",
+                byDefault = "" + Workload.TTL_MILLIS,
+                min = Lifetime.MILLIS_MIN)
         int ttlMillis,
+        @Key(
+                value = "if above `ttlMillis`, each TTL is drawn between the two, with a uniform logarithm",
+                max = Lifetime.MILLIS_MAX)
         long ttlMillisMax,
+        @Key("the fraction of values that end with their owner")
         double ephemeral,
+        @Key("the number of keys that are written first, and never changed; they are not among `keys`")
         int lasting,
+        @Key("the fraction of writes that create a further key and delete it at once, which leaves only a tombstone")
         double churn,
+        @Key("the first round to which `deletes` and `churn` apply")
         int deletesFrom,
+        @Key(value = "the rounds with writes before each pause", byDefault = "1", min = 1, max = Key.ROUNDS_MAX)
         int burstRounds,
+        @Key(value = "the rounds without writes after each burst", max = Key.ROUNDS_MAX)
         int pauseRounds,
+        @Key(
+                value = "what each agent also writes to its own key about every 10 s, to produce a pattern",
+                byDefault = "none")
         Opinions opinions,
+        @Key(
+                value = "Changes to counters, sets, maps, maxima and minima. At the end, all live agents must read"
+                        + " the same values.",
+                example = "{perRound: 5}")
         MergingPlan merging) {
     /** The customary size of an update in gossip benchmarks. */
     public static final int VALUE_BYTES = 56;
@@ -55,30 +71,7 @@ public record Workload(
     private static final int PART_BYTES = 1_000;
 
     /** One update before the first round. */
-    public static final Workload ONE_UPDATE = new Workload(0, 0, 1, VALUE_BYTES, 0, 0);
-
-    /** Creates a workload without expiring values or opinions. */
-    public Workload(int from, int to, int perRound, int valueBytes, int keys, double deletes) {
-        this(
-                from,
-                to,
-                perRound,
-                valueBytes,
-                0,
-                keys,
-                deletes,
-                0,
-                TTL_MILLIS,
-                0,
-                0,
-                0,
-                0,
-                0,
-                1,
-                0,
-                Opinions.NONE,
-                MergingPlan.NONE);
-    }
+    public static final Workload ONE_UPDATE = Property.defaults(Workload.class);
 
     public Workload {
         if (!(ending >= 0 && ending <= 1) || ttlMillis < Lifetime.MILLIS_MIN) {
@@ -93,25 +86,8 @@ public record Workload(
 
     /** Returns a copy that is delayed by a number of rounds. */
     Workload delayedBy(int rounds) {
-        return new Workload(
-                from + rounds,
-                to + rounds,
-                perRound,
-                valueBytes,
-                valueBytesMax,
-                keys,
-                deletes,
-                ending,
-                ttlMillis,
-                ttlMillisMax,
-                ephemeral,
-                lasting,
-                churn,
-                deletesFrom == 0 ? 0 : deletesFrom + rounds,
-                burstRounds,
-                pauseRounds,
-                opinions,
-                merging);
+        int deletesStart = deletesFrom == 0 ? 0 : deletesFrom + rounds;
+        return Records.copy(this, Map.of("from", from + rounds, "to", to + rounds, "deletesFrom", deletesStart));
     }
 
     /** Returns whether writes precede a round. */

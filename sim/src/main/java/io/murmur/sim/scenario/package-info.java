@@ -1,8 +1,8 @@
 /**
  * Scenarios: the swarm, network, workload, faults and expectations of a run, and their YAML format.
  *
- * <p>Start with {@link io.murmur.sim.scenario.Scenario}. {@code ScenarioKeys}, {@code NetworkKeys}, {@code FaultKeys}
- * and {@code ExpectationKeys} declare the format. Each {@code Key} reads, writes and documents itself.
+ * <p>Start with {@link io.murmur.sim.scenario.Scenario}. The annotations on its components declare the format,
+ * which {@code ScenarioBinder} reads, {@code ScenarioWriter} writes and {@code KeyHelp} documents.
  */
 @NullMarked
 package io.murmur.sim.scenario;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.config.Records;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
@@ -18,6 +19,7 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.Topology;
 import io.murmur.sim.scenario.Tuning;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,7 @@ class WholenessScenarioTest {
         Plan plan = new Plan(
                 AGENTS,
                 AGENTS,
-                new Tuning(RETENTION_MILLIS, 0, 0, 0, 0).settings(0),
+                Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_MILLIS)).settings(0),
                 hierarchy,
                 TimingKind.LOCKSTEP,
                 SEED,

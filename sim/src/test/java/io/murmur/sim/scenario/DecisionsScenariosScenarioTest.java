@@ -133,7 +133,7 @@ class DecisionsScenariosScenarioTest {
             faults: [{kind: fork, agents: v0, from: 1s, to: 3s}]             | needs an earlier replace
             {troubles: all, observers: 1}                                    | need 4 observers
             {troubles: all, blocksKept: 2}                                   | at least 5 blocks
-            {questions: [{}], liars: []}                                     | liars: expected one of
+            {questions: [{}], liars: []}                                     | liars: unknown, expected one of
             """)
     void rejectsAnInvalidScenario(String scenario, String message) {
         String error = String.valueOf(

@@ -1,8 +1,12 @@
 package io.murmur.sim.scenario;
 
+import static java.util.Map.entry;
+
+import io.murmur.config.Records;
 import io.murmur.sim.engine.TimingKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /**
@@ -20,7 +24,7 @@ final class LongCuts {
 
     /** All agents converge. An invariant checks that no agent drops a key that was not deleted. */
     private static final Expectations CONVERGED =
-            new Expectations(true, 0, 0, false, 0, CALM_ROUNDS, 0, 0, 0, 0, 0, true);
+            Records.copy(Expectations.ARRIVAL, Map.of("allKnownWithinRounds", CALM_ROUNDS, "noWriteLost", true));
 
     private LongCuts() {}
 
@@ -32,25 +36,25 @@ final class LongCuts {
         double share = 0.1 + 0.4 * random.nextDouble();
         double loss = random.nextInt(3) == 0 ? 0.05 : 0;
         List<Fault> faults = new ArrayList<>();
-        faults.add(new Fault.Partition(CUT_FROM, CUT_FROM + length, share, false, List.of()));
+        faults.add(new Fault.Partition(new Rounds(CUT_FROM, CUT_FROM + length), share, false, List.of()));
         for (int changes = 2 + random.nextInt(5); changes > 0; changes--) {
             faults.add(change(random, CUT_FROM + random.nextInt(length)));
         }
-        return new Scenario(
-                "long-cut",
-                agents,
-                agents + 10,
-                Bootstrap.KNOWN,
-                Topology.FLAT,
-                0,
-                random.nextBoolean() ? TimingKind.LOCKSTEP : TimingKind.NETWORK,
-                seed,
-                CUT_FROM + length + 2 * CALM_ROUNDS,
-                new Tuning(RETENTION_ROUNDS * MILLIS_PER_ROUND, 0, 0, 0, 0),
-                Network.LAN.withLoss(loss),
-                new Workload(0, CUT_FROM + RETENTION_ROUNDS, 1, 20, 300, 0.3),
-                faults,
-                CONVERGED);
+        return Scenario.DEFAULT.with(Map.ofEntries(
+                entry("name", "long-cut"),
+                entry("agents", agents),
+                entry("places", agents + 10),
+                entry("bootstrap", Bootstrap.KNOWN),
+                entry("topology", Topology.FLAT),
+                entry("fanout", 0),
+                entry("timing", random.nextBoolean() ? TimingKind.LOCKSTEP : TimingKind.NETWORK),
+                entry("seed", seed),
+                entry("roundsMax", CUT_FROM + length + 2 * CALM_ROUNDS),
+                entry("tuning", Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_ROUNDS * MILLIS_PER_ROUND))),
+                entry("network", Network.LAN.withLoss(loss)),
+                entry("workload", Records.copy(Workload.ONE_UPDATE, Map.of("to", CUT_FROM + RETENTION_ROUNDS, "valueBytes", 20, "keys", 300, "deletes", 0.3))),
+                entry("faults", faults),
+                entry("expectations", CONVERGED)));
     }
 
     /** Returns a random membership change. */

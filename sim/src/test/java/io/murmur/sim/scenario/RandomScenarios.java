@@ -1,5 +1,8 @@
 package io.murmur.sim.scenario;
 
+import static java.util.Map.entry;
+
+import io.murmur.config.Records;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.membership.MembershipSettings;
@@ -8,6 +11,7 @@ import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.Regions;
 import io.murmur.sim.network.Ways;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -31,10 +35,9 @@ final class RandomScenarios {
 
     /** All writes arrive, membership converges, and no write is dropped silently. */
     private static final Expectations RECOVERED =
-            new Expectations(true, 0, 0, false, RECOVERY_ROUNDS, RECOVERY_ROUNDS, 0, 0, 0, 0, 0, true);
+            Records.copy(Expectations.ARRIVAL, Map.of("deadKnownWithinRounds", RECOVERY_ROUNDS, "allKnownWithinRounds", RECOVERY_ROUNDS, "noWriteLost", true));
     /** If no member stays dead, every tombstone is also collected and no deleted key reappears. */
-    private static final Expectations COLLECTED = new Expectations(
-            true, 0, 0, false, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS / 4, 0, 0, 0, true);
+    private static final Expectations COLLECTED = Records.copy(Expectations.ARRIVAL, Map.of("deadKnownWithinRounds", RECOVERY_ROUNDS, "allKnownWithinRounds", RECOVERY_ROUNDS, "keysGoneWithinRounds", RECOVERY_ROUNDS, "keysStayGoneForRounds", RECOVERY_ROUNDS / 4, "noWriteLost", true));
 
     private RandomScenarios() {}
 
@@ -65,26 +68,26 @@ final class RandomScenarios {
             Workload workload,
             List<Fault> faults) {
         boolean collects = seed % 3 == 0;
-        Tuning tuning = new Tuning(collects ? RETENTION_MILLIS : 0, 0, 0, 0, 0);
+        Tuning tuning = Records.copy(Tuning.NONE, Map.of("tombstoneMillis", collects ? RETENTION_MILLIS : 0));
         int roundsMax = FAULT_ROUNDS + 2 * RECOVERY_ROUNDS;
         List<Fault> possible = faults.stream()
                 .filter(fault -> !collects || !(fault instanceof Fault.Lie)) // a false watermark can drop old entries
                 .toList();
-        return new Scenario(
-                "random",
-                agents,
-                agents + 5,
-                bootstrap,
-                Topology.FLAT,
-                fanout,
-                timing,
-                seed,
-                roundsMax,
-                tuning,
-                network,
-                workload,
-                possible,
-                collects && faults.stream().noneMatch(RandomScenarios::leavesDeadMembers) ? COLLECTED : RECOVERED);
+        return Scenario.DEFAULT.with(Map.ofEntries(
+                entry("name", "random"),
+                entry("agents", agents),
+                entry("places", agents + 5),
+                entry("bootstrap", bootstrap),
+                entry("topology", Topology.FLAT),
+                entry("fanout", fanout),
+                entry("timing", timing),
+                entry("seed", seed),
+                entry("roundsMax", roundsMax),
+                entry("tuning", tuning),
+                entry("network", network),
+                entry("workload", workload),
+                entry("faults", possible),
+                entry("expectations", collects && faults.stream().noneMatch(RandomScenarios::leavesDeadMembers) ? COLLECTED : RECOVERED)));
     }
 
     /** Returns whether a member may stay dead: it crashed, never existed, or left unnoticed. */
@@ -108,7 +111,7 @@ final class RandomScenarios {
                         Arbitraries.integers().between(0, 1_500),
                         Arbitraries.of(0, 10, 50),
                         share(0.5))
-                .as((to, perRound, bytes, keys, deletes) -> new Workload(0, to, perRound, bytes, keys, deletes));
+                .as((to, perRound, bytes, keys, deletes) -> Records.copy(Workload.ONE_UPDATE, Map.of("to", to, "perRound", perRound, "valueBytes", bytes, "keys", keys, "deletes", deletes)));
     }
 
     private static Arbitrary<Fault> fault() {
@@ -128,18 +131,19 @@ final class RandomScenarios {
     private static Fault fault(
             int kind, int from, int length, double share, int count, boolean flag, List<String> where) {
         int to = from + length;
+        Rounds rounds = new Rounds(from, to);
         return switch (kind) {
             case 0 -> Fault.Crash.at(from, 1 + count / 7);
             case 1 -> new Fault.Restart(from, flag);
-            case 2 -> new Fault.Partition(from, to, share, flag, where);
-            case 3 -> new Fault.Loss(from, to, share, where);
+            case 2 -> new Fault.Partition(rounds, share, flag, where);
+            case 3 -> new Fault.Loss(rounds, share, where);
             case 4 -> new Fault.Join(from, from + 1 + count / 7, 1, 0);
             case 5 -> new Fault.Leave(from, share / 4, 0, false, where);
-            case 6 -> new Fault.Hostile(from, to, count);
-            case 7 -> new Fault.Sleep(from, to, share, 0, false, where);
-            case 8 -> new Fault.Slow(from, to, share, 0, 2 + count / 5, where);
-            case 9 -> new Fault.FullDisk(from, to, share, 0, where);
-            case 10 -> new Fault.Clock(from, to, share, 3 * count, false, where);
+            case 6 -> new Fault.Hostile(rounds, count);
+            case 7 -> new Fault.Sleep(rounds, share, 0, false, where);
+            case 8 -> new Fault.Slow(rounds, share, 0, 2 + count / 5, where);
+            case 9 -> new Fault.FullDisk(rounds, share, 0, where);
+            case 10 -> new Fault.Clock(rounds, share, 3 * count, false, where);
             default -> new Fault.Lie(from, to, share / 4, 0, where);
         };
     }

@@ -1,13 +1,18 @@
 package io.murmur.sim.scenario;
 
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.protocol.manual.Page;
+import io.murmur.protocol.pattern.PatternKind;
+import io.murmur.sim.format.Kinds;
+import io.murmur.sim.network.Latency;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The manual and {@code --print-scenario} document every scenario key. */
 class ScenarioKeysPageTest {
     private static final String TREE = "topology: hierarchical\n";
+    private static final KeyHelp SCENARIO = KeyHelp.scenario();
 
     /**
      * One mapping of a scenario.
@@ -23,7 +29,7 @@ class ScenarioKeysPageTest {
      * @param text a scenario with an unknown key in that mapping
      * @param known the keys that are documented for it
      */
-    record Mapping(String text, List<Key<?>> known) {}
+    record Mapping(String text, List<KeyHelp> known) {}
 
     @Test
     void theManualHasEveryKey() throws IOException {
@@ -32,33 +38,24 @@ class ScenarioKeysPageTest {
 
     static List<Mapping> mappings() {
         List<Mapping> mappings = new ArrayList<>();
-        List<Key<?>> root = new ArrayList<>(ScenarioKeys.SWARM);
-        mappings.add(new Mapping("zzz: 1", root));
-        for (KeyGroup<?> group : List.of(
-                ScenarioKeys.SETTINGS,
-                ScenarioKeys.WORKLOAD,
-                OperationKeys.FACTS,
-                NetworkKeys.NETWORK,
-                MachineKeys.MACHINES,
-                JobKeys.JOBS,
-                FloodKeys.FLOOD,
-                ExpectationKeys.EXPECTATIONS)) {
-            mappings.add(new Mapping(group.name() + ": {zzz: 1}", group.keys()));
+        mappings.add(new Mapping("zzz: 1", SCENARIO.scalars()));
+        for (String name :
+                List.of("settings", "workload", "facts", "network", "machines", "jobs", "flood", "expectations")) {
+            mappings.add(new Mapping(name + ": {zzz: 1}", SCENARIO.key(name).keys()));
         }
-        for (KeyGroup<?> kind : OperationKeys.KINDS) {
-            mappings.add(new Mapping(TREE + "operations: [{kind: " + kind.name() + ", zzz: 1}]", kind.keys()));
+        for (String list : List.of("operations", "faults")) {
+            for (KeyHelp kind : SCENARIO.key(list).kinds()) {
+                mappings.add(new Mapping(TREE + list + ": [{kind: " + kind.name() + ", zzz: 1}]", kind.keys()));
+            }
         }
-        mappings.add(
-                new Mapping(TREE + "operations: [{kind: tally, expect: {zzz: 1}}]", OperationKeys.EXPECTED.keys()));
-        for (KeyGroup<?> kind : FaultKeys.KINDS) {
-            mappings.add(new Mapping(TREE + "faults: [{kind: " + kind.name() + ", zzz: 1}]", kind.keys()));
-        }
-        mappings.add(new Mapping(
-                "network: {regions: {zzz: 1}}", NetworkKeys.REGIONS.help().keys()));
+        KeyHelp expect = SCENARIO.key("operations").key("expect");
+        mappings.add(new Mapping(TREE + "operations: [{kind: tally, expect: {zzz: 1}}]", expect.keys()));
+        KeyHelp regions = SCENARIO.key("network").key("regions");
+        mappings.add(new Mapping("network: {regions: {zzz: 1}}", regions.keys()));
         mappings.add(new Mapping(
                 "network: {regions: {count: 2, ways: [{from: region-0, to: region-1, zzz: 1}]}}",
-                NetworkKeys.WAYS.help().keys()));
-        for (KeyGroup<?> kind : NetworkKeys.LATENCY_KINDS) {
+                regions.key("ways").keys()));
+        for (KeyHelp kind : SCENARIO.key("network").key("latency").kinds()) {
             mappings.add(new Mapping("network: {latency: {kind: " + kind.name() + ", zzz: 1}}", kind.keys()));
         }
         return mappings;
@@ -83,13 +80,27 @@ class ScenarioKeysPageTest {
                 "operations",
                 "faults",
                 "expectations");
-        List<String> known = Stream.of(message.replaceAll("(?s).*expected one of |; did you mean.*", "")
+        List<String> known = Stream.of(message.replaceAll("(?s).*expected one of ", "")
                         .split(", "))
                 .filter(name -> !sections.contains(name))
                 .sorted()
                 .toList();
-        assertEquals(mapping.known.stream().map(Key::name).sorted().toList(), known, message);
-        mapping.known.forEach(key -> assertFalse(key.help().meaning().isBlank(), key.name()));
+        assertEquals(mapping.known.stream().map(KeyHelp::name).sorted().toList(), known, message);
+        mapping.known.forEach(key -> assertFalse(key.meaning().isBlank(), key.name()));
+    }
+
+    @Test
+    void everyKindAndEveryPatternCanBeNamed() {
+        for (Class<?> type : List.of(Fault.class, Operation.class, Latency.class)) {
+            assertEquals(records(type).collect(toSet()), Set.of(type.getAnnotation(Kinds.class).value()));
+        }
+        for (PatternKind kind : PatternKind.values()) {
+            assertEquals(kind.word(), parse("expectations: {patterns: " + kind.word() + "}").expectations().patterns());
+        }
+    }
+
+    private static Stream<Class<?>> records(Class<?> type) {
+        return type.isRecord() ? Stream.of(type) : Stream.of(type.getPermittedSubclasses()).flatMap(each -> records(each));
     }
 
     @Test
@@ -108,9 +119,9 @@ class ScenarioKeysPageTest {
                 .replace("roundsMax: 100\n", "roundsMax: 2000\n");
         Scenario scenario = parse(all);
         assertEquals(
-                FaultKeys.KINDS.size(),
+                SCENARIO.key("faults").kinds().size(),
                 scenario.faults().stream().map(Fault::getClass).distinct().count());
-        assertEquals(OperationKeys.KINDS.size(), scenario.operations().size());
+        assertEquals(SCENARIO.key("operations").kinds().size(), scenario.operations().size());
         assertEquals(2, scenario.network().regions().count());
     }
 

@@ -38,7 +38,7 @@ class ScenarioReaderTest {
         assertEquals(0.25, scenario.network().loss());
         assertEquals(Workload.ONE_UPDATE, scenario.workload());
         assertEquals(Expectations.ARRIVAL, scenario.expectations());
-        assertEquals(List.of(Fault.Crash.at(3, 2), new Fault.Partition(5, 9, 0.5, true, List.of())), scenario.faults());
+        assertEquals(List.of(Fault.Crash.at(3, 2), new Fault.Partition(new Rounds(5, 9), 0.5, true, List.of())), scenario.faults());
     }
 
     @Test
@@ -67,7 +67,7 @@ class ScenarioReaderTest {
                   - {kind: join, from: 2, to: 9}
                   - {kind: join, from: 9, to: 12, first: true}
                 """);
-        assertEquals(List.of(new Fault.Join(2, 9, 1, 0), new Fault.Join(9, 12, 1, 0, true)), scenario.faults());
+        assertEquals(List.of(new Fault.Join(2, 9, 1, 0), new Fault.Join(new Rounds(9, 12), 1, 0, true)), scenario.faults());
     }
 
     @Test
@@ -81,9 +81,9 @@ class ScenarioReaderTest {
                 """);
         assertEquals(
                 List.of(
-                        new Fault.Crash(3, 8, 0.25, 0, Fault.Victims.LEADERS, List.of()),
-                        new Fault.Crash(4, 5, 0, 0, Fault.Victims.ZONE, List.of()),
-                        new Fault.CutOff(5, 9)),
+                        new Fault.Crash(new Rounds(3, 8), 0.25, 0, Fault.Victims.LEADERS, List.of()),
+                        new Fault.Crash(new Rounds(4, 5), 0, 0, Fault.Victims.ZONE, List.of()),
+                        new Fault.CutOff(new Rounds(5, 9))),
                 scenario.faults());
     }
 
@@ -91,21 +91,21 @@ class ScenarioReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "agnets: 5 | test.yaml:1:1: agnets: expected | did you mean agents?",
+                "agnets: 5 | test.yaml:1:1: agnets: unknown | did you mean \"agents\"?",
                 "agents: many | test.yaml:1:9: agents: expected a whole number | \"many\"",
-                "agents: 0 | test.yaml:1:9: agents: expected a whole number from 1 | not 0",
-                "timing: network_ | test.yaml:1:9: timing: expected one of lockstep | did you mean network?",
-                "network: {lost: 0.1} | test.yaml:1:11: network.lost: expected | did you mean loss?",
-                "network: {loss: 2} | test.yaml:1:17: network.loss: expected a number from 0 to 1.0 | not 2",
-                "faults: [{kind: crush}] | faults[0].kind: expected one of crash | did you mean crash?",
+                "agents: 0 | test.yaml:1:9: agents: expected a whole number from 1 | found \"0\"",
+                "timing: network_ | test.yaml:1:9: timing: expected one of lockstep | did you mean \"network\"?",
+                "network: {lost: 0.1} | test.yaml:1:11: network.lost: unknown | did you mean \"loss\"?",
+                "network: {loss: 2} | test.yaml:1:17: network.loss: expected a number from 0 to 1 | found \"2\"",
+                "faults: [{kind: crush}] | faults[0].kind: expected one of crash | did you mean \"crash\"?",
                 "faults: [{at: 3}] | faults[0]: expected a kind | partition",
                 "faults: [{kind: crash, at: 3, from: 2}] | faults[0]: expected either at, or from and to | at",
-                "faults: [{kind: crash, of: leader}] | faults[0].of: expected one of agents | did you mean leaders?",
-                "faults: [{kind: cut, to: 3}] | expected something possible | in a flat swarm",
-                "faults: [{kind: crash, of: leaders, share: 1}] | expected something possible | in a flat swarm",
-                "faults: [{kind: crash, of: leaders, count: 1}] | expected something possible | a share of the leaders",
-                "faults: [{kind: crash, of: zone, share: 1}] | expected something possible | a zone crashes as a whole",
-                "faults: [{kind: cut, share: 1}] | faults[0].share: expected one of kind | from, to",
+                "faults: [{kind: crash, of: leader}] | faults[0].of: expected one of agents | did you mean \"leaders\"?",
+                "faults: [{kind: cut, to: 3}] | test.yaml:1:1:  | in a flat swarm",
+                "faults: [{kind: crash, of: leaders, share: 1}] | test.yaml:1:1:  | in a flat swarm",
+                "faults: [{kind: crash, of: leaders, count: 1}] | test.yaml:1:10: faults[0]:  | a share of the leaders",
+                "faults: [{kind: crash, of: zone, share: 1}] | test.yaml:1:10: faults[0]:  | a zone crashes as a whole",
+                "faults: [{kind: cut, share: 1}] | faults[0].share: unknown, expected one of kind | from, to",
                 "faults: 3 | test.yaml:1:9: faults: expected a list | list",
                 "agents: [ | test.yaml: | not YAML",
                 "'' | test.yaml:1:1: the scenario: expected at least one key | the file is empty",
@@ -117,22 +117,41 @@ class ScenarioReaderTest {
                 "expectations: {nearbyMates: 1} | nearbyMates has nothing to check | the swarm is flat",
                 "faults: [{kind: restart, at: 3, every: 5}] | faults[0]: expected every and times together | times: 5",
                 "{faults: [{kind: cut, from: 3, to: 4, every: 50, times: 9}], topology: hierarchical} | faults[0] begins for the last time at round 403 | ends at round 100",
-                "faults: [{kind: leave, inTurn: true}] | expected something possible | inTurn needs a count",
+                "faults: [{kind: leave, inTurn: true}] | test.yaml:1:10: faults[0]:  | inTurn needs a count",
                 "network: {regions: {count: 2, names: [a, b]}} | network.regions: expected either count or names | names",
                 "faults: [{kind: sleep}] | faults[0] hits no agent | a share or a count",
-                "{faults: [{kind: sleep, region: [ab, ce]}], network: {regions: {names: [ab, cd]}}} | faults[0].region[1]: expected one of ab, cd | did you mean cd?",
+                "{faults: [{kind: sleep, region: [ab, ce]}], network: {regions: {names: [ab, cd]}}} | faults[0].region[1]: expected one of ab, cd | did you mean \"cd\"?",
                 "{faults: [{kind: loss, region: b}], agents: 5, network: {regions: {names: [a, b], block: 5}}} | faults[0] affects b | which has no agents",
-                "faults: [{kind: hostile, region: region-0}] | faults[0].region: expected one of kind | perRound",
+                "faults: [{kind: hostile, region: region-0}] | faults[0].region: unknown, expected one of kind | perRound",
                 "network: {regions: {names: [a, a]}} | network.regions.names[1]: expected a name other than a | already",
                 "network: {regions: {names: [a, b], ways: [{between: [a]}]}} | regions.ways[0]: expected either between | one each",
                 "network: {regions: {names: [a, b], ways: [{from: a, to: a}]}} | ways[0]: expected two different regions | regions",
-                "network: {regions: {names: [ab, cd], ways: [{from: ab, to: ce}]}} | ways[0].to: expected one of ab, cd | did you mean cd?",
+                "network: {regions: {names: [ab, cd], ways: [{from: ab, to: ce}]}} | ways[0].to: expected one of ab, cd | did you mean \"cd\"?",
                 "network: {regions: {count: 2, ways: [{from: region-0, to: region-1}, {from: region-0, to: region-1}]}} | two ways | region 1",
                 "faults: [*a] | faults[0]: expected an anchor &a | before this alias",
             })
     void anErrorGivesThePositionAndWhatWasExpected(String text, String start, String end) {
         String message = String.valueOf(assertThrows(ScenarioException.class, () -> parse(text)));
         assertTrue(message.contains(start) && message.contains(end), message);
+    }
+
+    @Test
+    void reportsEveryInvalidValueButNoneThatFollowsFromOne() {
+        String text = "agents: 0\nnetwork: {regions: {names: [a], block: 0}}\nfaults: [{kind: loss, region: a}]";
+        assertEquals(
+                List.of("agents", "network.regions.block"),
+                assertThrows(ScenarioException.class, () -> parse(text))
+                        .getMessage()
+                        .lines()
+                        .map(line -> line.split(": ", -1)[1])
+                        .toList());
+    }
+
+    @Test
+    void durationsHaveTheSyntaxOfTheConfiguration() {
+        assertEquals(
+                parse("program: {class: a.B, duration: 24h, timeout: 1500ms}"),
+                parse("program: {class: a.B, duration: 1d, timeout: 1.5s}"));
     }
 
     @Test
