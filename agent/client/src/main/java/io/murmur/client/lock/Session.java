@@ -90,9 +90,12 @@ final class Session {
         });
     }
 
+    /** A machine's sessions renew at the same moments, and so share the ledger's log entries. */
     private long pauseNanos(long intervalNanos) {
-        long leftNanos = lease.leftNanos(System.nanoTime());
-        return leftNanos > 0 ? Math.min(leftNanos, intervalNanos) : intervalNanos;
+        long nowNanos = System.nanoTime();
+        long pauseNanos = intervalNanos - Math.floorMod(nowNanos, intervalNanos);
+        long leftNanos = lease.leftNanos(nowNanos);
+        return leftNanos > 0 ? Math.min(leftNanos, pauseNanos) : pauseNanos;
     }
 
     private void heartbeat() {
