@@ -83,10 +83,11 @@ export function Editor({store, name, entry, fixed}) {
       return; // a double click would conflict with itself
     }
     sending.current = true;
+    typed.current ||= method === 'DELETE'; // the field keeps the deleted text, so that a write can restore it
     try {
       const path = withQuery(store.path + '/' + encodeURIComponent(key), method === 'PUT' ? lifetimeOf(opened) : {});
       const written = await fetchJson(path, {method, body, headers});
-      typed.current = false;
+      typed.current &&= method === 'DELETE';
       setOpened(method === 'PUT' ? written : undefined);
       setOutcome({text: done});
       if (!fixed) {
