@@ -14,49 +14,50 @@ import org.junit.jupiter.api.Test;
 class LauncherPageTest {
     private static final int WIDTH = 80;
 
-    /** An indented line has commands, and then their purpose. It has nothing that a shell expands. */
+    /**
+     * What a small swarm needs comes first. An indented line has commands, and then their purpose. It has nothing that
+     * a shell expands.
+     */
     private static final String BY_TASK = """
             Start a swarm
+              init invite join        Create a secure swarm, make a token, or join with it
+              members count           List or count the members
+              doctor health version   Check an agent and its swarm
               demo                    Watch five agents share a write, and prove it
               dev                     Run a local swarm to develop against
-              init join invite        Create a secure swarm, join it, or make a token
-              jobs                    List the jobs of teams, or stop them
               agent                   Run an agent from a configuration
-              sim                     Simulate a swarm of up to millions of agents
-            Share state
-              put get delete batch    Write, read and delete entries
+            Work together
+              get put delete batch    Read, write and delete entries
               list watch              List entries, or follow their changes
+              lock ledger             Take a lock, or use linearizable keys
+              call query event        Call one agent, ask many, or notify all
+              jobs                    List the jobs of teams, or stop them
+              tag service choose      Describe agents and services, and find them
               counter set map         Change values that merge concurrent writes
               max min                 Keep the highest or lowest number
               report aggregate        Add up a number that every agent reports
-            Find and call agents
-              members count           List or count the members
-              tag service choose      Describe agents and services, and find them
-              call query event        Call one agent, ask many, or notify all
-            Decide together
-              lock ledger             Take a lock, or use linearizable keys
-              propose vote cancel     Ask the voters a question, answer or cancel it
-              questions decisions     List open questions, or results
-              voters found census     Manage the voters, or let every agent vote
-            Prove and verify
-              proof evidence          Prove an entry's value, or that a voter lied
-              revocations             Save the list of revoked agents, for verify
-              attestation             Manage the post-quantum keys of the voters
-              verify                  Check a proof or a certificate offline
-            Diagnose
-              health doctor version   Check an agent and its swarm
-              trace                   Show a request's way through the swarm
-              tree leader             Show the groups, or the leaders
-              convergence patterns    Show how far the agents agree, and how they behave
             Operate
               export import           Copy the state to and from a file
               capacity reload         Set the swarm's capacity, or apply new settings
               forget discarded        Forget dead members, or restore discarded values
+              trace                   Show a request's way through the swarm
               completion              Print a script for completion in a shell
             Secure
               revoke expel            Revoke an agent, or also change the swarm key
               keys token              Rotate the swarm key, or create an API token
-              ca delegate request     Use the authority, add issuers, request passports""";
+              ca delegate request     Use the authority, add issuers, request passports
+            Vote and prove
+              propose vote cancel     Ask the voters a question, answer or cancel it
+              questions decisions     List open questions, or results
+              voters found census     Manage the voters, or let every agent vote
+              attestation             Manage the post-quantum keys of the voters
+              proof evidence          Prove an entry's value, or that a voter lied
+              verify                  Check a proof or a certificate offline
+              revocations             Save the list of revoked agents, for verify
+            Study a large swarm
+              tree leader             Show the groups, or the leaders
+              convergence patterns    Show how far the agents agree, and how they behave
+              sim                     Simulate a swarm of up to millions of agents""";
 
     private final List<String> commands = Stream.concat(
                     Murmur.withAllCommands().getSubcommands().keySet().stream(), Stream.of("sim"))
@@ -78,13 +79,12 @@ class LauncherPageTest {
     }
 
     @Test
-    void theHelpExplainsEveryCommandOnce() {
+    void theHelpExplainsEveryCommandOnceInTheOrderOfTheManual() {
         List<String> explained = BY_TASK.lines()
                 .filter(line -> line.startsWith(" "))
                 .flatMap(line -> Stream.of(line.strip().split(" ", -1)).takeWhile(word -> word.matches("[a-z]+")))
-                .sorted()
                 .toList();
-        assertEquals(commands.stream().sorted().toList(), explained);
+        assertEquals(commands, explained);
         BY_TASK.lines().forEach(line -> assertTrue(line.length() <= WIDTH, line));
     }
 

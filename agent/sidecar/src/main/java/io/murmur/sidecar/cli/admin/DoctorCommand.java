@@ -13,6 +13,7 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,7 +52,7 @@ public final class DoctorCommand extends ApiCommand {
     @Override
     public Integer call() {
         List<String> findings = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
+        List<String> setupNotes = List.of();
         List<String> capacity = List.of();
         SwarmCheck swarm = null;
         VoterCheck voters = null;
@@ -64,7 +65,7 @@ public final class DoctorCommand extends ApiCommand {
             // A revoked agent hears no issuer, and cannot become one.
             if (findings.stream().noneMatch(finding -> finding.contains(": its passport is revoked"))) {
                 findings.addAll(setup.findings());
-                notes.addAll(setup.notes());
+                setupNotes = setup.notes();
                 voters = swarm.isJoining() ? null : VoterCheck.of(agent());
             }
         } catch (Failure failure) {
@@ -75,48 +76,59 @@ public final class DoctorCommand extends ApiCommand {
             findings.add(failure.getMessage()
                     + (file == null ? ". Run `murmur doctor --config FILE` to check its configuration" : ""));
         }
-        if (voters != null) {
-            (voters.lost() ? findings : notes).add(voters.line());
-        }
         findings.addAll(file == null ? List.of() : new MachineCheck(file, running).findings());
-        AdmissionCheck admission = swarm == null ? null : AdmissionCheck.of(agent(), swarm.health());
-        String exposure = admission == null ? null : admission.exposure();
-        if (exposure != null) {
-            notes.add(exposure);
+        if (voters != null && voters.lost()) {
+            findings.add(voters.line());
         }
+        AdmissionCheck admission = swarm == null ? null : AdmissionCheck.of(agent(), swarm.health());
         if (json()) {
             out().println(Json.text(new Diagnosis(
                     findings.isEmpty(),
                     findings,
                     swarm == null ? null : swarm.swarm(),
                     admission == null ? null : admission.protection(),
-                    exposure,
+                    admission == null ? null : admission.exposure(),
                     capacity,
                     voters == null ? null : voters.line())));
         } else {
             findings.forEach(out()::println);
             if (swarm != null && admission != null) {
-                describe(
-                        swarm,
-                        findings.isEmpty(),
-                        voters == null || voters.line().endsWith(VoterCheck.FRAGILE));
-                capacity.forEach(out()::println);
-                notes.forEach(out()::println);
-                admission.notes().forEach(out()::println);
+                printSummary(swarm, findings.isEmpty(), voters);
+                printNotes(swarm, admission, setupNotes, capacity, voters);
             }
         }
         return findings.isEmpty() ? 0 : Failure.NEGATIVE;
     }
 
-    private void describe(SwarmCheck swarm, boolean well, boolean allVoters) {
+    private void printSummary(SwarmCheck swarm, boolean well, @Nullable VoterCheck voters) {
+        boolean allVoters = voters == null || voters.line().endsWith(VoterCheck.FRAGILE);
         if (well) {
             // A dead member is not a finding, so it leaves the exit code at 0.
             out().println((swarm.swarm().dead() == 0 && allVoters ? "all is well: " : "") + swarm.summary());
         } else if (swarm.swarm().coverage().agents() > 1) {
             out().println(swarm.summary());
         }
+    }
+
+    /** Prints what is no problem. What every swarm needs comes first, and the voters, which few have, last. */
+    private void printNotes(
+            SwarmCheck swarm,
+            AdmissionCheck admission,
+            List<String> setup,
+            List<String> capacity,
+            @Nullable VoterCheck voters) {
         if (!swarm.isShutOut()) {
-            swarm.notes().forEach(out()::println);
+            swarm.networkNotes().forEach(out()::println);
+        }
+        admission.notes().forEach(out()::println);
+        Optional.ofNullable(admission.exposure()).ifPresent(out()::println);
+        capacity.forEach(out()::println);
+        setup.forEach(out()::println);
+        if (!swarm.isShutOut()) {
+            swarm.deletionNotes().forEach(out()::println);
+        }
+        if (voters != null && !voters.lost()) {
+            out().println(voters.line());
         }
     }
 

@@ -189,13 +189,22 @@ record SwarmCheck(
                 + (swarm.dead() == 0 ? "" : "; " + swarm.dead() + " dead, see `murmur members`");
     }
 
-    /** Returns one line for each thing that the swarm waits for or could improve. These are not problems. */
-    List<String> notes() {
+    /** Says how the members reach each other, and whom they wait for. These are not problems. */
+    List<String> networkNotes() {
         List<String> notes = new ArrayList<>(isTransient() && !isUnreachable() ? List.of(partial()) : List.of());
         if (paths != null) {
             notes.addAll(pathNotes(paths));
         }
         swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
+        if (!health.provenSenders()) {
+            notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
+        }
+        return notes;
+    }
+
+    /** Says how long deletions are remembered, and why. These are not problems. */
+    List<String> deletionNotes() {
+        List<String> notes = new ArrayList<>();
         if (swarm.dead() > 0 || !swarm.lostGroups().isEmpty()) {
             notes.add(collection());
         } else if (swarm.leftMillis() != null) {
@@ -206,9 +215,6 @@ record SwarmCheck(
         notes.add("horizon: an agent may be away for "
                 + CollectionWatch.describe(Duration.ofMillis(swarm.horizonMillis()))
                 + " and still learn of every deletion");
-        if (!health.provenSenders()) {
-            notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
-        }
         return notes;
     }
 
