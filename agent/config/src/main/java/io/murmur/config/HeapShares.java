@@ -110,20 +110,16 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     /** Describes the agent's capacity, for the log. */
     public String capacity() {
         String setting = ofStateSetting() < ofEntriesSetting()
-                ? "limits.state is " + size(entries.stateBytesMax())
+                ? "limits.state is " + Capacity.size(entries.stateBytesMax())
                 : "limits.entries is " + entries.entriesMax();
         boolean lowered = isLimitedBySetting();
         return String.format(
                 Locale.ROOT,
                 "a heap of %d MiB fits %s of entries and %s of large values%s",
                 Math.round(heapBytes * Platform.CURRENT.objectScale() / MEBI),
-                size(Math.min(entries.memoryBytesMax(), lowered ? Long.MAX_VALUE : entries.stateBytesMax())),
-                size(contentBytes),
+                Capacity.size(Math.min(entries.memoryBytesMax(), lowered ? Long.MAX_VALUE : entries.stateBytesMax())),
+                Capacity.size(contentBytes),
                 lowered ? ", but " + setting : "");
-    }
-
-    private static String size(long bytes) {
-        return bytes < MEBI ? bytes / 1024 + " KiB" : bytes / MEBI + " MiB";
     }
 
     /** Describes the capacity, and how to raise it. */

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.run;
 
 import io.murmur.config.Config;
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
@@ -50,8 +51,7 @@ final class UnconfirmedWrites {
         if (names.isEmpty() || (!handover.failed() && keepsState)) {
             return false;
         }
-        String keys = names.size()
-                + (names.size() == 1 ? " key (" : " keys (")
+        String keys = Formats.count(names.size(), "key") + " ("
                 + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
                 + (names.size() > NAMES_MAX ? ", ...)" : ")");
         if (!handover.failed()) {

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api.gather;
 
+import io.murmur.config.text.Formats;
 import io.murmur.hierarchical.query.gather.Coverage;
 import io.murmur.hierarchical.query.gather.Gathered;
 import io.murmur.sidecar.api.http.Encodings;
@@ -104,9 +105,9 @@ public final class CoverageDocuments {
         public String explanation() {
             String why = switch (String.valueOf(reason)) {
                 case "missing" ->
-                    (missingGroups > 0 ? count(missingGroups, "group") : "")
+                    (missingGroups > 0 ? Formats.count(missingGroups, "group") : "")
                             + (missingGroups > 0 && missingAgents > 0 ? " and " : "")
-                            + (missingAgents > 0 ? count(missingAgents, "agent") : "")
+                            + (missingAgents > 0 ? Formats.count(missingAgents, "agent") : "")
                             + " did not respond";
                 case "changing" -> "members are restarting, or groups are being formed or split; retry shortly";
                 case "cut_off" -> "the top of the tree did not respond in time";
@@ -114,11 +115,8 @@ public final class CoverageDocuments {
                 case "too_large" -> "the filter is too long to send to other groups";
                 default -> String.valueOf(reason);
             };
-            return "it covers " + count(agents, "agent") + " in " + count(groups, "group") + ", because " + why;
-        }
-
-        private static String count(int number, String noun) {
-            return number + " " + noun + (number == 1 ? "" : "s");
+            return "it covers " + Formats.count(agents, "agent") + " in " + Formats.count(groups, "group")
+                    + ", because " + why;
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.kv.DiscardedDocuments.DiscardedDocument;
@@ -75,8 +75,8 @@ public final class DiscardedCommand extends ApiCommand {
                         value.name(),
                         value.kind(),
                         value.scope(),
-                        Display.time(value.writtenMillis()),
-                        Display.time(value.untilMillis())));
+                        Formats.time(value.writtenMillis()),
+                        Formats.time(value.untilMillis())));
         table.print(out);
         if (discarded.total() > discarded.values().size()) {
             warn("there are " + discarded.total() + " in all; use --limit or --prefix");

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.Table;
@@ -83,7 +83,7 @@ public final class KeysCommand extends ApiCommand {
                     client().post("/v1/key-permits", content(file)),
                     KeyPermitDocument.class,
                     (permit, out) ->
-                            out.println("this agent may change the keys until " + Display.time(permit.untilMillis())));
+                            out.println("this agent may change the keys until " + Formats.time(permit.untilMillis())));
             return 0;
         }
     }

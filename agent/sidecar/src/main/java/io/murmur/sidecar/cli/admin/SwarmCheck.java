@@ -1,12 +1,12 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
-import io.murmur.sidecar.feature.kv.CollectionWatch;
 import io.murmur.sidecar.feature.service.TroubleTag;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.LegacyDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
@@ -15,7 +15,6 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import io.murmur.sidecar.feature.swarm.NetworkDocuments.NetworkDocument;
 import io.murmur.sidecar.feature.swarm.NetworkDocuments.PathsDocument;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -139,7 +138,7 @@ record SwarmCheck(
         }
         swarm.lostGroups()
                 .forEach(lost -> findings.add("lost group: " + lost.group() + " has been unreachable since "
-                        + Instant.ofEpochSecond(lost.sinceMillis() / 1_000)
+                        + Formats.time(lost.sinceMillis())
                         + (lost.address() == null ? "" : ", last led from " + lost.address())
                         + ". Restart or reconnect its agents, or run `murmur forget --group " + lost.group() + "`"));
         if (ready && coverage.partial() && !isTransient()) {
@@ -210,10 +209,10 @@ record SwarmCheck(
         } else if (swarm.leftMillis() != null) {
             notes.add(
                     "tombstones: kept for membership.forget, or until space is short, because an agent left with its data at about "
-                            + Instant.ofEpochSecond(swarm.leftMillis() / 1_000) + ". Nothing needs to be done");
+                            + Formats.time(swarm.leftMillis()) + ". Nothing needs to be done");
         }
         notes.add("horizon: an agent may be away for "
-                + CollectionWatch.describe(Duration.ofMillis(swarm.horizonMillis()))
+                + Formats.duration(Duration.ofMillis(swarm.horizonMillis()))
                 + " and still learn of every deletion");
         return notes;
     }
@@ -233,8 +232,7 @@ record SwarmCheck(
             notes.add(known.reachability() + ": " + known.explanation());
         }
         if (known.clients() > 0) {
-            notes.add("relay: " + agent.agentName() + " forwards for " + known.clients()
-                    + (known.clients() == 1 ? " member" : " members")
+            notes.add("relay: " + agent.agentName() + " forwards for " + Formats.count(known.clients(), "member")
                     + (known.dropped() == 0
                             ? ""
                             : ", and has dropped " + known.dropped() + " datagrams over its budget"));

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.authority;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -56,7 +57,7 @@ public final class CaDelegateCommand extends SigningCommand {
                     Display.line(request.name()),
                     Display.id(request.key()),
                     Display.line(delegation.principal()),
-                    Display.time(delegation.untilMillis()),
+                    Formats.time(delegation.untilMillis()),
                     target.toString());
         }
         for (Map.Entry<Path, DelegationFile> each : delegations.entrySet()) {

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.authority;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -140,7 +141,7 @@ public final class DelegateCommand extends ApiCommand {
                     issuer.address(),
                     issuer.live() ? "yes" : "no",
                     Display.line(issuer.principal()),
-                    Display.time(issuer.untilMillis()));
+                    Formats.time(issuer.untilMillis()));
         }
         table.print(out);
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.authority;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.api.gather.GatherParameters;
@@ -100,7 +101,7 @@ public final class PassportCommands {
                         Display.id(passport.key()),
                         Display.line(passport.principal()),
                         passport.votes() ? Integer.toString(passport.weight()) : "no vote",
-                        Display.time(passport.untilMillis()),
+                        Formats.time(passport.untilMillis()),
                         application.passportFile.toString());
             }
             table.print(out());

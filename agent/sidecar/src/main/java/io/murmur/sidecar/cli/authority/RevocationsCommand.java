@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.authority;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
@@ -56,7 +56,7 @@ public final class RevocationsCommand extends ApiCommand {
         if (document.partial()) {
             warn("the list is partial: the agent is joining, leaving, full or cut off"
                     + (list.partial() && list.syncedMillis() > 0
-                            ? ". It is complete at least up to " + Display.time(list.syncedMillis())
+                            ? ". It is complete at least up to " + Formats.time(list.syncedMillis())
                             : "")
                     + ". Use another agent, or see `murmur doctor`");
             return Failure.NEGATIVE;
@@ -73,7 +73,7 @@ public final class RevocationsCommand extends ApiCommand {
         Table table = new Table("ID", "NAME", "STATE", "SINCE");
         list.revocations().forEach((agent, revocation) -> {
             String id = Encodings.hex(agent);
-            table.row(id, names.getOrDefault(id, "-"), "revoked", Display.time(revocation.atMillis()));
+            table.row(id, names.getOrDefault(id, "-"), "revoked", Formats.time(revocation.atMillis()));
         });
         list.retirements().forEach(retirement -> {
             String id = Encodings.hex(retirement.id());

@@ -3,11 +3,9 @@ package io.murmur.sidecar.cli.base;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 
-/** Formats untrusted text, agent ids and timestamps for display. */
+/** Formats untrusted text and agent ids for display. */
 public final class Display {
     private Display() {}
 
@@ -23,10 +21,5 @@ public final class Display {
                 .toHexDigits(new Hasher()
                         .hash(Domain.IDENTITY, bytes, 0, bytes.length)
                         .prefix());
-    }
-
-    /** Formats epoch milliseconds in UTC, to the second. */
-    public static String time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

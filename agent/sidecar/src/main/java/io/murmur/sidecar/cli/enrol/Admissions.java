@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.enrol;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Display;
@@ -39,7 +40,7 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
                 .forEach(each -> found.put(each.id(), each.status() + ", " + each.address()));
         log.enrolments().stream()
                 .filter(each -> byId ? agent.equalsIgnoreCase(each.agentId()) : agent.equals(each.agentName()))
-                .forEach(each -> found.putIfAbsent(each.agentId(), "enrolled " + Display.time(each.atMillis())));
+                .forEach(each -> found.putIfAbsent(each.agentId(), "enrolled " + Formats.time(each.atMillis())));
         issuers().filter(each -> each.id().equalsIgnoreCase(agent)).forEach(each -> found.put(each.id(), "issuer"));
         if (found.size() == 1) {
             return found.keySet().iterator().next();

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.enrol;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
@@ -164,7 +165,7 @@ public final class InviteCommand extends ApiCommand {
                             limited ? Integer.toString(token.uses()) : "unlimited",
                             token.untilMillis() == JoinTokenDocuments.NEVER
                                     ? "never"
-                                    : Display.time(token.untilMillis()),
+                                    : Formats.time(token.untilMillis()),
                             token.team() != null
                                     ? "team " + token.team()
                                     : token.ephemeral() == null ? "lasting" : "ephemeral");
@@ -248,7 +249,7 @@ public final class InviteCommand extends ApiCommand {
                         status,
                         each.address(),
                         each.tokenId(),
-                        Display.time(each.atMillis()));
+                        Formats.time(each.atMillis()));
             }
             table.print(out());
             Enrolments.warnIfPending(all.pendingMillis(), this::warn);

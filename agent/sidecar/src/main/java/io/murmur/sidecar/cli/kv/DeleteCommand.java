@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.authority.OwnedKeyDeleter;
 import io.murmur.sidecar.cli.authority.SigningCommand;
@@ -78,7 +79,7 @@ public final class DeleteCommand extends ApiCommand {
                 + Client.repeated("prefix", name == null ? prefixes : List.of(name));
         int deleted = authorityKey == null ? deleteAll(query) : deleteAsAuthority(query, authorityKey);
         DeletedDocument all = new DeletedDocument(deleted, false);
-        out().println(json() ? Json.text(all) : deleted + (deleted == 1 ? " key deleted" : " keys deleted"));
+        out().println(json() ? Json.text(all) : Formats.count(deleted, "key") + " deleted");
         return missing.exitCode(deleted > 0);
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Display;
@@ -43,7 +44,7 @@ final class ProofText {
         }
         out.println(verdict(report.verdict(), content));
         if (content != null) {
-            out.println("entry  written " + Display.time(content.writtenMillis())
+            out.println("entry  written " + Formats.time(content.writtenMillis())
                     + (report.writer() == null
                             ? ", without its owner's signature"
                             : ", signed by its owner " + report.writer()));
@@ -55,7 +56,7 @@ final class ProofText {
             out.println("swarm  " + Display.line(report.swarm()));
         }
         for (ProofPolicy.Signer signer : report.signers()) {
-            out.println("signer " + signer.identity() + " at " + Display.time(signer.signedMillis())
+            out.println("signer " + signer.identity() + " at " + Formats.time(signer.signedMillis())
                     + (signer.name() == null ? "" : " " + Display.line(signer.name())));
             List<String> issuers = signer.issuerIds();
             if (issuers != null) {
@@ -76,7 +77,7 @@ final class ProofText {
                     report.revocationsMillis() == null
                             ? VerifyProof.UNCHECKED
                             : "None of them is excluded by the revocations of "
-                                    + Display.time(report.revocationsMillis()) + ".");
+                                    + Formats.time(report.revocationsMillis()) + ".");
             if (Boolean.TRUE.equals(report.revocationsPartial())) {
                 out.println(VerifyProof.PARTIAL);
             }

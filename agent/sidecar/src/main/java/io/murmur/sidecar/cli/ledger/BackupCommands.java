@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.ledger;
 
+import io.murmur.config.text.Formats;
 import io.murmur.ledger.backup.BackupFrame;
 import io.murmur.ledger.backup.LedgerRecovery;
 import io.murmur.ledger.backup.LedgerRestore;
@@ -8,7 +9,6 @@ import io.murmur.ledger.raft.RaftHost;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.LedgerJar;
@@ -260,7 +260,7 @@ final class BackupCommands {
                 out.println("shard " + shard.shard() + ": " + shard.rows() + " keys and records from " + shard.source()
                         + " (usable copies: " + shard.copies() + ")");
                 out.println("  may be lost: writes after entry " + shard.index() + " of term " + shard.term()
-                        + "; this copy was last written at " + Display.time(shard.writtenMillis()));
+                        + "; this copy was last written at " + Formats.time(shard.writtenMillis()));
             }
             if (shard.completed() + shard.dropped() > 0) {
                 out.println("  open transactions: " + shard.completed() + " completed, " + shard.dropped()

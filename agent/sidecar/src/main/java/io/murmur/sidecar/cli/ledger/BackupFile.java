@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.ledger;
 
+import io.murmur.config.text.Formats;
 import io.murmur.disk.DraftFile;
 import io.murmur.disk.Readers;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.backup.BackupFrame;
 import io.murmur.ledger.backup.BackupReader;
-import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import java.io.IOException;
@@ -105,7 +105,7 @@ final class BackupFile {
         return new Description(
                 origin.ledger(),
                 origin.shards(),
-                Display.time(origin.epochMillis()),
+                Formats.time(origin.epochMillis()),
                 summary.keys(),
                 summary.records(),
                 summary.counter(),

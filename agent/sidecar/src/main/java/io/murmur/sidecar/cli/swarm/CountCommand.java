@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.swarm;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
@@ -58,9 +59,8 @@ public final class CountCommand extends ApiCommand {
                         ? " in this agent's roster"
                         : String.format(
                                 Locale.ROOT,
-                                " in %d %s: %.1f %% in sync, load %.1f %%, as of %.1f s ago",
-                                count.groups(),
-                                count.groups() == 1 ? "group" : "groups",
+                                " in %s: %.1f %% in sync, load %.1f %%, as of %.1f s ago",
+                                Formats.count(count.groups(), "group"),
                                 100 * share,
                                 100 * load,
                                 ageMillis / 1e3)));

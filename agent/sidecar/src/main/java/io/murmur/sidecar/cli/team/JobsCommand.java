@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.team;
 
 import io.murmur.config.Capacity;
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.team.JobDocuments.JobsDocument;
@@ -92,7 +92,7 @@ public final class JobsCommand extends ApiCommand {
                             each.team() + "/" + each.job(),
                             each.gateway(),
                             each.address(),
-                            Display.time(each.sinceMillis()),
+                            Formats.time(each.sinceMillis()),
                             Integer.toString(each.connections()),
                             each.tokenId()));
             out.println();

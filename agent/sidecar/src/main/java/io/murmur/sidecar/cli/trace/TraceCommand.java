@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.trace;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.CommandTrace;
-import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.base.WaterfallText;
@@ -74,7 +74,7 @@ public final class TraceCommand extends ApiCommand {
         for (RecentTraceDocument trace : recent.traces()) {
             table.row(
                     trace.id(),
-                    Display.time(trace.startMillis()),
+                    Formats.time(trace.startMillis()),
                     String.format(Locale.ROOT, "%7.1f", trace.millis()),
                     String.format(Locale.ROOT, "%5d", trace.spans()),
                     trace.name()

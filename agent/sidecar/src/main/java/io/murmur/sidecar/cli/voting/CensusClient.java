@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
@@ -107,7 +108,7 @@ record CensusClient(ApiCommand command) {
                     result(census),
                     weights(census),
                     answer(census),
-                    Display.time(census.endMillis()));
+                    Formats.time(census.endMillis()));
         }
         table.print(out);
     }

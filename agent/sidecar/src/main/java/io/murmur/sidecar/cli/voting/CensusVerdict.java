@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.cli.base.Display;
@@ -103,7 +104,7 @@ record CensusVerdict(
                 certificate.question().id(new Hasher()).hex(),
                 question.text(),
                 question.choices().get(certificate.choice() - 1),
-                Display.time(question.endMillis()),
+                Formats.time(question.endMillis()),
                 header.root().hex(),
                 certificate.places().cardinality(),
                 header.size(),

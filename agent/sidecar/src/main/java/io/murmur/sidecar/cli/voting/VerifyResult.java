@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Display;
@@ -131,7 +132,7 @@ record VerifyResult(
                         question.text(),
                         Encodings.lower(result.outcome()),
                         choice(question, result.choice()),
-                        Display.time(found.decision().certificate().block().millis()),
+                        Formats.time(found.decision().certificate().block().millis()),
                         all.quorum(),
                         all.total(),
                         voters,

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -119,12 +120,12 @@ public final class VoterSetCommands {
                     case EARLY ->
                         throw new Failure(
                                 Failure.NEGATIVE,
-                                each + " is not valid before " + Display.time(passport.fromMillis())
+                                each + " is not valid before " + Formats.time(passport.fromMillis())
                                         + ": check this machine's clock");
                     case EXPIRED ->
                         throw new Failure(
                                 Failure.NEGATIVE,
-                                each + " expired at " + Display.time(passport.untilMillis())
+                                each + " expired at " + Formats.time(passport.untilMillis())
                                         + ": issue a new one with: murmur ca issue");
                 }
             }
@@ -195,7 +196,7 @@ public final class VoterSetCommands {
             }
             SwarmFile.FOUNDING.replace(outFile, authority.sign(trail.end()));
             out().println("confirmed: the voters and weights since "
-                    + Display.time(trail.end().millis()));
+                    + Formats.time(trail.end().millis()));
             out().println("next, at any one agent: murmur found " + outFile);
             return 0;
         }

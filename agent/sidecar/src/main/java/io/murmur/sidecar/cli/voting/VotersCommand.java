@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
@@ -95,7 +96,7 @@ public final class VotersCommand extends ApiCommand {
             Table history = new Table("TIME", "VOTER", "ID", "WHAT", "STAKE");
             for (VoterChangeDocument change : known.history()) {
                 history.row(
-                        Display.time(change.millis()),
+                        Formats.time(change.millis()),
                         name(change.name()),
                         change.id(),
                         change.change(),
@@ -161,6 +162,6 @@ public final class VotersCommand extends ApiCommand {
 
     private static String vote(VoterDocument voter) {
         Long backMillis = voter.backMillis();
-        return voter.revoked() ? "revoked" : backMillis == null ? "yes" : "from " + Display.time(backMillis);
+        return voter.revoked() ? "revoked" : backMillis == null ? "yes" : "from " + Formats.time(backMillis);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.ChoiceDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
@@ -58,7 +59,7 @@ final class VotingText {
 
     /** Describes the voter set, and how many failures it tolerates. */
     static String summary(EpochDocument epoch) {
-        return epoch.voters() + (epoch.voters() == 1 ? " voter" : " voters")
+        return Formats.count(epoch.voters(), "voter")
                 + (epoch.isVoter() ? ", this agent is one" : "") + "; " + epoch.quorum() + " of " + epoch.weight()
                 + " votes decide, "
                 + switch (epoch.failures()) {

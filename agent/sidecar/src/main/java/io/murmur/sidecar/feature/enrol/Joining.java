@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.config.HostPort;
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.enrol.JoinException.Reason;
@@ -17,9 +18,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -316,8 +315,8 @@ public final class Joining {
     private void noteClock(String issuer, long issuerMillis) {
         note(
                 Reason.CLOCK,
-                "a clock is wrong: this machine has " + time(clock.millis()) + ", and " + issuer + " has "
-                        + time(issuerMillis));
+                "a clock is wrong: this machine has " + Formats.time(clock.millis()) + ", and " + issuer + " has "
+                        + Formats.time(issuerMillis));
     }
 
     /** Any response proves more than an {@link JoinResponse.Unknown}, and a wrong clock explains the most. */
@@ -332,7 +331,7 @@ public final class Joining {
         if ((refusal == null || refusal.reason() == Reason.OTHER_SWARM) && clock.millis() >= token.untilMillis()) {
             return new JoinException(
                     Reason.EXPIRED,
-                    "the join token has expired, at " + time(token.untilMillis())
+                    "the join token has expired, at " + Formats.time(token.untilMillis())
                             + " by this machine's clock: create another with `murmur invite`");
         }
         if (refusal != null) {
@@ -357,9 +356,5 @@ public final class Joining {
                 + " at the issuer, in both directions, and check that it runs with security.deliverKey."
                 + " If it is behind NAT, run `murmur invite --address PUBLIC_IP` there."
                 + " If it has another address or is gone, name an issuer with --join";
-    }
-
-    static Instant time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
@@ -13,8 +14,6 @@ import java.lang.System.Logger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -172,13 +171,14 @@ final class OwnDelegation {
             return problems.getFirst();
         }
         DelegationFile best = valid.stream().max(order()).orElseThrow();
-        Instant end = end(best.delegation());
+        long untilMillis = best.delegation().untilMillis();
         if (!best.equals(loaded)) {
             loaded = best;
             log(best);
         }
-        return trust.clock().instant().plus(WARNING).isAfter(end)
-                ? "the delegation expires at " + end + ", and so do the passports that this agent issues"
+        return trust.clock().millis() + WARNING.toMillis() > untilMillis
+                ? "the delegation expires at " + Formats.time(untilMillis)
+                        + ", and so do the passports that this agent issues"
                 : "";
     }
 
@@ -191,7 +191,7 @@ final class OwnDelegation {
         if (!delegation.issuer().equals(self)) {
             return " is for another agent, " + Encodings.hex(OwnerKey.idOf(delegation.issuer()));
         }
-        return trust.isInForce(delegation) ? "" : " expired at " + end(delegation);
+        return trust.isInForce(delegation) ? "" : " expired at " + Formats.time(delegation.untilMillis());
     }
 
     private boolean isSigned(DelegationFile file, Bytes authority) {
@@ -200,10 +200,9 @@ final class OwnDelegation {
     }
 
     private static void log(DelegationFile file) {
-        LOG.log(Logger.Level.INFO, "the agent may issue passports until " + end(file.delegation()));
-    }
-
-    private static Instant end(Delegation delegation) {
-        return Instant.ofEpochMilli(delegation.untilMillis()).truncatedTo(ChronoUnit.SECONDS);
+        LOG.log(
+                Logger.Level.INFO,
+                "the agent may issue passports until "
+                        + Formats.time(file.delegation().untilMillis()));
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.identity.Passport;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
@@ -32,7 +33,7 @@ final class RenewalTrouble {
         Stream<String> ofTokens = tokens.stream()
                 .filter(token -> endsWithin(token.untilMillis(), TOKEN_WARNING_MILLIS, nowMillis))
                 .map(token ->
-                        "join token " + Encodings.hex(token.id()) + " expires at " + Joining.time(token.untilMillis())
+                        "join token " + Encodings.hex(token.id()) + " expires at " + Formats.time(token.untilMillis())
                                 + ": replace it with one from `murmur invite --uses N --ttl DURATION`, and run `murmur invite delete "
                                 + Encodings.hex(token.id()) + "`");
         Stream<String> ofPassport = Optional.ofNullable(credential).stream()
@@ -42,7 +43,7 @@ final class RenewalTrouble {
                 .filter(passport -> passport.untilMillis() - passport.fromMillis() > 2 * PASSPORT_WARNING_MILLIS
                         && endsWithin(passport.untilMillis(), PASSPORT_WARNING_MILLIS, nowMillis))
                 .map(passport -> "the passport that the authority signed expires at "
-                        + Joining.time(passport.untilMillis())
+                        + Formats.time(passport.untilMillis())
                         + ": " + new PassportAdvice("").issue(sameTerms(passport)));
         Stream.concat(ofPassport, ofTokens)
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.kv;
 
 import io.murmur.config.Config;
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
@@ -103,21 +104,10 @@ public final class CollectionWatch implements Observer, Feature {
                                     ? ""
                                     : " at the member " + HexFormat.of().toHexDigits(peer))
                             + ", and has cut the swarm's horizon to "
-                            + describe(horizon)
+                            + Formats.duration(horizon)
                             + ". A member that is stopped for longer may discard values. Raise that agent's heap and limits, or delete fewer"
                             + " keys; to accept a short horizon, set gossip.tombstone");
         }
-    }
-
-    /** Describes a horizon in the largest unit of which it has two. */
-    public static String describe(Duration horizon) {
-        return horizon.toDays() >= 2
-                ? horizon.toDays() + " days"
-                : horizon.toHours() >= 2
-                        ? horizon.toHours() + " hours"
-                        : horizon.toMinutes() >= 2
-                                ? horizon.toMinutes() + " minutes"
-                                : horizon.toSeconds() + " seconds";
     }
 
     private void report(CollectionEvent event) {

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.kv;
 
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
+import io.murmur.config.text.Formats;
 import io.murmur.disk.Deadlines;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.host.CollectionEvent;
@@ -20,7 +21,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -136,10 +136,9 @@ public final class DiscardedWatch implements Observer, Feature {
         long until = values.stream().mapToLong(this::untilMillis).min().orElseThrow();
         troubles.raise(
                 Trouble.DISCARDED,
-                "after a long absence, the agent discarded " + values.size()
-                        + (values.size() == 1 ? " value" : " values")
+                "after a long absence, the agent discarded " + Formats.count(values.size(), "value")
                         + " that the swarm lacks and has probably deleted. Until "
-                        + Instant.ofEpochSecond(until / 1_000)
+                        + Formats.time(until)
                         + (files == null ? " or the agent stops" : "")
                         + ", `murmur discarded` lists them. Add --restore to keep them, or run `murmur discarded --drop`");
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.telemetry;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.telemetry.export.ExportListener;
@@ -58,7 +59,7 @@ final class ExportHealth implements ExportListener {
             troubles.clear(
                     Trouble.TELEMETRY,
                     "telemetry export to " + destination.url() + " recovered after "
-                            + time(Duration.ofNanos(nanos.getAsLong() - sinceNanos)) + "; " + lost(lost));
+                            + Formats.duration(Duration.ofNanos(nanos.getAsLong() - sinceNanos)) + "; " + lost(lost));
         }
         lost = 0;
     }
@@ -78,10 +79,6 @@ final class ExportHealth implements ExportListener {
     private String advice(Kind kind) {
         return ". If the receiver takes no " + kind.name().toLowerCase(Locale.ROOT)
                 + (declarative ? ", remove their exporter from the file" : ", set OTEL_" + kind + "_EXPORTER=none");
-    }
-
-    private static String time(Duration time) {
-        return time.toMinutes() < 2 ? time.toSeconds() + " seconds" : time.toMinutes() + " minutes";
     }
 
     private static String lost(long count) {

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.trace;
 
+import io.murmur.config.text.Formats;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.trace.TraceCollector.Trace;
@@ -88,8 +89,8 @@ final class Waterfall {
         long nanos = roots.stream().mapToLong(root -> root.lastNanos).max().orElseThrow() - startNanos;
         long agents = all.stream().map(node -> node.agent.id()).distinct().count();
         boolean partial = trace.gaps().stream().anyMatch(gap -> gap.kind().equals("partial"));
-        String summary = count(all.size(), "span") + " at " + agents + (partial ? " of at least " : " of ")
-                + count(Math.max(agents, trace.members()), "agent") + ", in " + time(nanos) + ".";
+        String summary = Formats.count(all.size(), "span") + " at " + agents + (partial ? " of at least " : " of ")
+                + Formats.count(Math.max(agents, trace.members()), "agent") + ", in " + time(nanos) + ".";
         return new WaterfallDocument(
                 trace.id(),
                 startNanos / 1_000_000,
@@ -186,8 +187,8 @@ final class Waterfall {
                 .count();
         return new SpanRowDocument(
                 depth,
-                count(hidden.stream().map(node -> node.agent.id()).distinct().count(), "agent"),
-                count(hidden.size(), "more span"),
+                Formats.count(hidden.stream().map(node -> node.agent.id()).distinct().count(), "agent"),
+                Formats.count(hidden.size(), "more span"),
                 null,
                 SpanLabels.millis(first - startNanos),
                 SpanLabels.millis(last - first),
@@ -265,9 +266,5 @@ final class Waterfall {
 
     private static String time(long nanos) {
         return String.format(Locale.ROOT, nanos < 100_000_000 ? "%.1f ms" : "%.0f ms", nanos / 1e6);
-    }
-
-    private static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

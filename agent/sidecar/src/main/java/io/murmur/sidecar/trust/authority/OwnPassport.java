@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.health.Trouble;
@@ -9,9 +10,7 @@ import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.lang.System.Logger;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -107,7 +106,7 @@ public final class OwnPassport {
                     .forEach(other -> standIn(other, nowMillis));
             reject(
                     credential.isEphemeral() && error == Passport.ValidationError.EXPIRED
-                            ? "the ephemeral passport expired at " + time(passport.untilMillis())
+                            ? "the ephemeral passport expired at " + Formats.time(passport.untilMillis())
                             : explain(error, passport),
                     nowMillis);
         }
@@ -145,12 +144,12 @@ public final class OwnPassport {
                 + switch (error) {
                     case FOREIGN -> " is not signed by the key in security.authority";
                     case EARLY ->
-                        " is not valid before " + time(passport.fromMillis())
+                        " is not valid before " + Formats.time(passport.fromMillis())
                                 + ", according to this machine's clock, which may be wrong";
                     case EXPIRED ->
-                        " expired at " + time(passport.untilMillis())
+                        " expired at " + Formats.time(passport.untilMillis())
                                 + "; the end of its grace period for admission is "
-                                + time(passport.untilMillis() + GRACE.toMillis());
+                                + Formats.time(passport.untilMillis() + GRACE.toMillis());
                     case null -> " is for agent " + id(passport.key()) + ", and this one is " + id(self);
                 };
     }
@@ -162,7 +161,7 @@ public final class OwnPassport {
             LOG.log(
                     Logger.Level.INFO,
                     "the agent has a passport until "
-                            + time(credential.passport().untilMillis()));
+                            + Formats.time(credential.passport().untilMillis()));
         }
         troubles.clear(Trouble.PASSPORT, recovery);
     }
@@ -174,7 +173,9 @@ public final class OwnPassport {
                         ? "install a valid passport there, or move "
                                 + spares.getFirst().path() + " there"
                         : remedy())
-                + (previous == null ? "" : ". The previous passport is valid until " + time(previous.untilMillis()));
+                + (previous == null
+                        ? ""
+                        : ". The previous passport is valid until " + Formats.time(previous.untilMillis()));
         String known = troubles.reason(Trouble.PASSPORT);
         troubles.raise(Trouble.PASSPORT, reason);
         if (!known.isEmpty() && !known.equals(reason)) {
@@ -201,7 +202,7 @@ public final class OwnPassport {
             nextWarningMillis = nowMillis + WARNING_INTERVAL.toMillis();
             LOG.log(
                     Logger.Level.WARNING,
-                    "the agent's passport expires at " + time(passport.untilMillis()) + ": " + remedy());
+                    "the agent's passport expires at " + Formats.time(passport.untilMillis()) + ": " + remedy());
         }
         return passport;
     }
@@ -231,9 +232,5 @@ public final class OwnPassport {
 
     private static String id(Bytes key) {
         return HexFormat.of().toHexDigits(OwnerKey.idOf(key));
-    }
-
-    private static String time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

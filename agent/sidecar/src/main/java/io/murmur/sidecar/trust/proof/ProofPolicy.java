@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.proof;
 
+import io.murmur.config.text.Formats;
 import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Writer;
@@ -9,7 +10,6 @@ import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -134,7 +134,7 @@ public record ProofPolicy(
         }
         long ageMillis = nowMillis - statement.millis();
         if (maxAge != null && (ageMillis > maxAge.toMillis() || -ageMillis > CLOCK_SKEW.toMillis())) {
-            return "signed at " + Instant.ofEpochSecond(statement.millis() / 1_000)
+            return "signed at " + Formats.time(statement.millis())
                     + (ageMillis < 0 ? ", which is ahead of this machine's clock" : ", which is too long ago");
         }
         return null;
@@ -150,7 +150,7 @@ public record ProofPolicy(
             case EARLY -> "signed before its passport was valid";
             case EXPIRED ->
                 "signed after its passport had expired, at "
-                        + Instant.ofEpochSecond(credential.passport().untilMillis() / 1_000);
+                        + Formats.time(credential.passport().untilMillis());
             case null -> revocations.isEmpty() ? null : exclusion(credential, signatures);
         };
     }
