@@ -1,6 +1,6 @@
 package io.murmur.telemetry.trace;
 
-/** A token bucket that is driven by the caller's clock. Not thread-safe. */
+/** A token bucket that is driven by the caller's clock. Only {@link #tryAcquire} is thread-safe. */
 public final class TokenBucket {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -21,7 +21,7 @@ public final class TokenBucket {
     }
 
     /** Takes a token, or returns false if none is available. */
-    public boolean tryAcquire(long nowNanos) {
+    public synchronized boolean tryAcquire(long nowNanos) {
         boolean available = hasToken(nowNanos);
         tokens -= available ? 1 : 0;
         return available;

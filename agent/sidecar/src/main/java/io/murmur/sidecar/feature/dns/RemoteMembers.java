@@ -7,9 +7,9 @@ import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.MemberQuery;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.api.gather.GatherParameters;
-import io.murmur.sidecar.api.gather.RateLimit;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.telemetry.trace.TokenBucket;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ final class RemoteMembers {
     private static final Duration KEEP_UNKNOWN = Duration.ofSeconds(1);
 
     private final Node node;
-    private final RateLimit gathers = new RateLimit(GATHERS_PER_SECOND);
+    private final TokenBucket gathers = new TokenBucket(GATHERS_PER_SECOND);
     private final AsyncCache<String, Addressed> cache = Caffeine.newBuilder()
             .executor(Runnable::run)
             .maximumSize(NAMES_MAX)

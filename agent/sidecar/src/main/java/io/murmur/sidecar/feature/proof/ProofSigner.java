@@ -8,7 +8,6 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.api.gather.RateLimit;
 import io.murmur.sidecar.feature.call.Workers;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
@@ -18,6 +17,7 @@ import io.murmur.sidecar.trust.proof.KeyClaim;
 import io.murmur.sidecar.trust.proof.SignedProof;
 import io.murmur.sidecar.trust.proof.Statement;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.telemetry.trace.TokenBucket;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ public final class ProofSigner implements Workers.BuiltIn {
     private final Node node;
     private final OwnerKey owner;
     private final Supplier<Bytes> passport;
-    private final RateLimit limit = new RateLimit(PER_SECOND);
+    private final TokenBucket limit = new TokenBucket(PER_SECOND);
 
     public ProofSigner(Node node, OwnerKey owner, Supplier<Bytes> passport) {
         this.node = node;

@@ -7,8 +7,8 @@ import io.murmur.hierarchical.query.index.Lookup;
 import io.murmur.hierarchical.query.index.LookupStatus;
 import io.murmur.hierarchical.query.index.ServiceIndex;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.api.gather.RateLimit;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.telemetry.trace.TokenBucket;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,7 @@ final class IndexedServices {
     private final Node node;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     /** Each new name costs subscriptions up to the top, even if no service has it. */
-    private final RateLimit newNames = new RateLimit(ServiceIndex.LOOKUPS_MAX);
+    private final TokenBucket newNames = new TokenBucket(ServiceIndex.LOOKUPS_MAX);
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final AtomicLong changes = new AtomicLong();

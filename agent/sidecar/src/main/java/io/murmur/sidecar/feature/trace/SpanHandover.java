@@ -6,7 +6,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import io.murmur.sidecar.api.gather.RateLimit;
 import io.murmur.sidecar.api.gather.RecentGathers;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
@@ -21,6 +20,7 @@ import io.murmur.telemetry.recent.SpanBuffer;
 import io.murmur.telemetry.recent.SpanBuffer.Aged;
 import io.murmur.telemetry.recent.SpanBuffer.Contents;
 import io.murmur.telemetry.trace.SpanSink;
+import io.murmur.telemetry.trace.TokenBucket;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class SpanHandover implements Workers.BuiltIn {
     private final OpenCalls calls;
     private final RecentSpans recent;
     private final SpanService service;
-    private final RateLimit limit = new RateLimit(PER_SECOND);
+    private final TokenBucket limit = new TokenBucket(PER_SECOND);
 
     /** @param erased the version of the sender's last erasure */
     record Request(long sentNanos, long erased, long group, Contents contents) {

@@ -7,7 +7,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import io.murmur.sidecar.api.gather.RateLimit;
 import io.murmur.sidecar.api.gather.RecentGathers;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.call.Workers;
@@ -17,6 +16,7 @@ import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.telemetry.recent.BufferedSpan;
 import io.murmur.telemetry.recent.SpanBuffer;
 import io.murmur.telemetry.trace.SpanSink;
+import io.murmur.telemetry.trace.TokenBucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class SpanService implements Workers.BuiltIn {
     private final Node node;
     private final RecentSpans recent;
     private final Supplier<List<Route>> routes;
-    private final RateLimit limit = new RateLimit(PER_SECOND);
+    private final TokenBucket limit = new TokenBucket(PER_SECOND);
 
     /** @param group that of the requester; 0 in a flat swarm */
     record Request(String trace, AccessRole role, long group, int bytesMax) {
