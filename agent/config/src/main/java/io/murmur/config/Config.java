@@ -77,7 +77,15 @@ public record Config(
     public static final Config DEFAULT = new Config(
             false,
             new Swarm("murmur", Topology.FLAT),
-            new Agent("", new HostPort("127.0.0.1", 7946), "", List.of(), ConfigDuration.parse("500ms")),
+            new Agent(
+                    "",
+                    "",
+                    new HostPort("127.0.0.1", 7946),
+                    "",
+                    List.of(),
+                    ConfigDuration.parse("500ms"),
+                    Tags.NONE,
+                    false),
             new Security(List.of(), "", Signatures.ED25519, 4_096),
             new TransportConfig(Sockets.AUTO, new Size(1_200), Size.parse("4MiB"), Size.parse("4MiB"), 8_192),
             GossipConfig.DEFAULT,
@@ -182,29 +190,6 @@ public record Config(
                     !address.isLinkLocal(),
                     setting + ": cannot use the link-local address " + address.host()
                             + ", which has a different meaning on each machine; use another address of that machine");
-        }
-
-        /** Creates a section without a zone. */
-        public Agent(String name, HostPort bind, String advertise, List<HostPort> join, ConfigDuration leave) {
-            this(name, "", bind, advertise, join, leave);
-        }
-
-        /** Creates a section for an agent that does not publish its load. */
-        public Agent(
-                String name,
-                String zone,
-                HostPort bind,
-                String advertise,
-                List<HostPort> join,
-                ConfigDuration leave,
-                Tags tags) {
-            this(name, zone, bind, advertise, join, leave, tags, false);
-        }
-
-        /** Creates a section without tags. */
-        public Agent(
-                String name, String zone, HostPort bind, String advertise, List<HostPort> join, ConfigDuration leave) {
-            this(name, zone, bind, advertise, join, leave, Tags.NONE);
         }
     }
 

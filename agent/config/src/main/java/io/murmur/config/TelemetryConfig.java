@@ -46,8 +46,21 @@ public record TelemetryConfig(
     /** An at sign in the path is most likely the end of a password with a slash, which would then be shown. */
     static final String URL = "https?://([^/?#\\s]*@)?([\\w.-]+|\\[[\\p{XDigit}:.]+])(:" + PORT + ")?(/[^?#@\\s]*)?";
 
-    static final TelemetryConfig DEFAULT =
-            new TelemetryConfig("", ConfigDuration.parse("10s"), "", "", MetricSet.BASIC, .01, 1, 10, 8);
+    static final TelemetryConfig DEFAULT = new TelemetryConfig(
+            "",
+            ConfigDuration.parse("10s"),
+            "",
+            "",
+            MetricSet.BASIC,
+            .01,
+            1,
+            10,
+            8,
+            RollupLevel.NONE,
+            TraceAdmission.CEILING,
+            true,
+            new Size(1 << 20),
+            false);
 
     public TelemetryConfig {
         Check.that(endpoint.isEmpty() || endpoint.matches(URL), "endpoint must be a URL such as http://127.0.0.1:4318");
@@ -66,34 +79,6 @@ public record TelemetryConfig(
         if (!prometheus.isEmpty()) {
             HostPort.parse(prometheus);
         }
-    }
-
-    /** Creates settings without a rollup. */
-    public TelemetryConfig(
-            String endpoint,
-            ConfigDuration interval,
-            String prometheus,
-            String configuration,
-            MetricSet metrics,
-            double spanShare,
-            double followShare,
-            double followsPerSecond,
-            int followHops) {
-        this(
-                endpoint,
-                interval,
-                prometheus,
-                configuration,
-                metrics,
-                spanShare,
-                followShare,
-                followsPerSecond,
-                followHops,
-                RollupLevel.NONE,
-                TraceAdmission.CEILING,
-                true,
-                new Size(1 << 20),
-                false);
     }
 
     /** Omits the endpoint's user and password. */

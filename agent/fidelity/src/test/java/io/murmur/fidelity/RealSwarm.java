@@ -2,6 +2,7 @@ package io.murmur.fidelity;
 
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
+import io.murmur.config.Tags;
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
@@ -56,10 +57,13 @@ final class RealSwarm implements AutoCloseable {
         for (int i = 0; i < size; i++) {
             Config.Agent agent = new Config.Agent(
                     "agent-" + i,
+                    "",
                     new HostPort("127.0.0.1", ports.get(i)),
                     addresses.get(i).toString(),
                     seeds,
-                    config.agent().leave());
+                    config.agent().leave(),
+                    Tags.NONE,
+                    false);
             nodes.add(Node.start(
                     config.with(agent),
                     keyring,

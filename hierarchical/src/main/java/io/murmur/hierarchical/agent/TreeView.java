@@ -35,11 +35,6 @@ public record TreeView(
         lost = List.copyOf(lost);
     }
 
-    /** A view without a leader of the swarm or lost groups. */
-    public TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
-        this(tree, memberships, reach, SwarmLeader.NONE, List.of(), false);
-    }
-
     /**
      * The agent's role in one group.
      *

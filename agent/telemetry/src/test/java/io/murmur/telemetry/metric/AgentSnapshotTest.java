@@ -3,6 +3,7 @@ package io.murmur.telemetry.metric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.hierarchical.agent.SwarmLeader;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.tree.election.ElectionState;
 import io.murmur.hierarchical.tree.model.KnownTree;
@@ -39,7 +40,7 @@ public class AgentSnapshotTest {
     private static TreeView leading(long leaseEnds) {
         TreeView.GroupView membership = new TreeView.GroupView(
                 0, GROUP, ElectionState.LEADER, 5, 6, true, leaseEnds, Ids.NONE, 6, Summary.NONE);
-        return new TreeView(KnownTree.NONE, List.of(membership), 0);
+        return new TreeView(KnownTree.NONE, List.of(membership), 0, SwarmLeader.NONE, List.of(), false);
     }
 
     private static AgentSnapshot of(long self, Roster roster, @Nullable TreeView tree, long now) {

@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.config.Config.Topology;
-import io.murmur.config.ConfigDuration;
-import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.testing.Program;
-import io.murmur.telemetry.metric.MetricSet;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,16 +40,7 @@ class BasicIT {
             Program run = collector.start();
             try (Prometheus prometheus = Prometheus.start(directory, collector.metricsPort())) {
                 for (int i = 0; i < 2; i++) {
-                    swarm.join(new TelemetryConfig(
-                            collector.endpoint(),
-                            ConfigDuration.parse("500ms"),
-                            "",
-                            "",
-                            MetricSet.BASIC,
-                            1,
-                            1,
-                            1_000,
-                            8));
+                    swarm.join(ObservedSwarm.settings(collector.endpoint(), "500ms", "", "", 1));
                 }
                 run.await("membership converges", swarm::isComplete);
                 Set<String> queried = queried(prometheus);

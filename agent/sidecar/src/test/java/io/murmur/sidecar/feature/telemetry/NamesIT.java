@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Program;
@@ -47,16 +46,12 @@ class NamesIT {
                 ObservedSwarm swarm = new ObservedSwarm()) {
             Program run = collector.start();
             for (MetricSet set : SETS) {
-                TelemetryConfig both = new TelemetryConfig(
+                TelemetryConfig both = ObservedSwarm.settings(
                         collector.endpoint(),
-                        ConfigDuration.parse("500ms"),
+                        "500ms",
                         "127.0.0.1:" + ports.get(swarm.agents().size()),
                         "",
-                        MetricSet.BASIC,
-                        1,
-                        1,
-                        1_000,
-                        8);
+                        1);
                 swarm.join(ObservedSwarm.withMetrics(both, set));
             }
             run.await("membership converges", swarm::isComplete);

@@ -2,11 +2,14 @@ package io.murmur.sidecar.feature.telemetry;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigDuration;
+import io.murmur.config.Size;
 import io.murmur.config.TelemetryConfig;
+import io.murmur.hierarchical.query.rollup.RollupLevel;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.TraceAdmission;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -32,10 +35,29 @@ final class ObservedSwarm extends TestSwarm {
                 .formatted(topology.name().toLowerCase(Locale.ROOT)));
     }
 
+    /** Returns settings with the basic metrics that follow every trace. */
+    static TelemetryConfig settings(
+            String endpoint, String interval, String prometheus, String configuration, double spanShare) {
+        return new TelemetryConfig(
+                endpoint,
+                ConfigDuration.parse(interval),
+                prometheus,
+                configuration,
+                MetricSet.BASIC,
+                spanShare,
+                1,
+                1_000,
+                8,
+                RollupLevel.NONE,
+                TraceAdmission.CEILING,
+                true,
+                new Size(1 << 20),
+                false);
+    }
+
     /** Returns settings that export to the receiver frequently and follow every trace. */
     static TelemetryConfig exportingTo(OtlpReceiver receiver, double spanShare) {
-        return new TelemetryConfig(
-                receiver.endpoint(), ConfigDuration.parse("100ms"), "", "", MetricSet.BASIC, spanShare, 1, 1_000, 8);
+        return settings(receiver.endpoint(), "100ms", "", "", spanShare);
     }
 
     Sidecar join(TelemetryConfig telemetry) {
@@ -77,6 +99,11 @@ final class ObservedSwarm extends TestSwarm {
                 base.spanShare(),
                 base.followShare(),
                 base.followsPerSecond(),
-                base.followHops());
+                base.followHops(),
+                base.rollup(),
+                base.followCeiling(),
+                base.variables(),
+                base.traceBuffer(),
+                base.ephemeralMetrics());
     }
 }

@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
@@ -37,8 +36,7 @@ class OutageIT {
     private Path directory = Path.of("");
 
     private static void join(ObservedSwarm swarm, Collector collector, String prometheus) throws Exception {
-        TelemetryConfig telemetry = new TelemetryConfig(
-                collector.endpoint(), ConfigDuration.parse("500ms"), prometheus, "", MetricSet.BASIC, 1, 1, 1_000, 8);
+        TelemetryConfig telemetry = ObservedSwarm.settings(collector.endpoint(), "500ms", prometheus, "", 1);
         swarm.join(ObservedSwarm.withMetrics(telemetry, MetricSet.ALL));
     }
 

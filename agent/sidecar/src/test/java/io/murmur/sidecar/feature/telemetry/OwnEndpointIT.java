@@ -2,14 +2,12 @@ package io.murmur.sidecar.feature.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.TestSwarm;
-import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,16 +27,8 @@ class OwnEndpointIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
             // a trailing slash is common
-            TelemetryConfig both = new TelemetryConfig(
-                    receiver.endpoint() + "/",
-                    ConfigDuration.parse("100ms"),
-                    "127.0.0.1:" + port,
-                    "",
-                    MetricSet.BASIC,
-                    1,
-                    1,
-                    1_000,
-                    8);
+            TelemetryConfig both =
+                    ObservedSwarm.settings(receiver.endpoint() + "/", "100ms", "127.0.0.1:" + port, "", 1);
             Sidecar agent = swarm.join(both);
             ObservedSwarm.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
             receiver.await("a span", () -> !receiver.spans().isEmpty());

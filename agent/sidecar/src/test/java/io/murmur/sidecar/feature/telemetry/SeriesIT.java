@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config.Topology;
-import io.murmur.config.ConfigDuration;
-import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.schema.MurmurAttributes.GatherOutcome;
@@ -116,8 +114,7 @@ class SeriesIT {
         URI shown = URI.create("http://" + address + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm(topology)) {
-            Sidecar agent = swarm.join(new TelemetryConfig(
-                    receiver.endpoint(), ConfigDuration.parse("100ms"), address, "", MetricSet.BASIC, 1, 1, 1_000, 8));
+            Sidecar agent = swarm.join(ObservedSwarm.settings(receiver.endpoint(), "100ms", address, "", 1));
             swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             receiver.await("membership converges", swarm::isComplete);
             Set<String> before = ObservedSwarm.series(shown);

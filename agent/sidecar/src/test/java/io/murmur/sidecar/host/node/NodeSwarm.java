@@ -3,6 +3,7 @@ package io.murmur.sidecar.host.node;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
+import io.murmur.config.Tags;
 import io.murmur.config.TransportConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.merkle.Hash;
@@ -59,10 +60,13 @@ public final class NodeSwarm implements AutoCloseable {
         List<HostPort> seeds = nodes.isEmpty() ? List.of() : List.of(place(nodes.getFirst()));
         Config.Agent agent = new Config.Agent(
                 "agent-" + nodes.size(),
+                "",
                 new HostPort("127.0.0.1", 0),
                 "",
                 seeds,
-                base.agent().leave());
+                base.agent().leave(),
+                Tags.NONE,
+                false);
         TransportConfig transport = new TransportConfig(
                 sockets,
                 base.transport().mtu(),
