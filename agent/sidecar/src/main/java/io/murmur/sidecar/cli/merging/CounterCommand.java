@@ -5,16 +5,13 @@ import io.murmur.crdt.part.ValueKind;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.feature.merging.CounterDocuments.AddedDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.AdditionDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,7 +35,7 @@ public final class CounterCommand extends ValueCommand {
     }
 
     @Command(name = "add", description = "Add to a counter, and print its value at this agent.")
-    static final class Add extends Named {
+    static final class Add extends Change {
         @Parameters(
                 index = "1",
                 arity = "0..1",
@@ -65,33 +62,26 @@ public final class CounterCommand extends ValueCommand {
                 description = "Delete the counter after this time, unless an addition gives it a later deadline.")
         private @Nullable String ttl;
 
-        @Mixin
-        private CopiesOptions copies = new CopiesOptions();
-
         @Override
         public Integer call() {
             String retry = age == null ? "" : "&age=" + Client.escaped(age);
             String expiry = ttl == null ? "" : "&ttl=" + Client.escaped(ttl);
-            String response = client().post(
-                            path() + "?" + copies.parameter() + retry + expiry,
-                            Json.bytes(new AdditionDocument(amount, id)));
+            String response =
+                    client().post(path() + query() + retry + expiry, Json.bytes(new AdditionDocument(amount, id)));
             show(response, AddedDocument.class, (added, out) -> out.println(added.value()));
             return 0;
         }
     }
 
     @Command(name = "get", description = "Print the value of a counter.")
-    static final class Get extends Named {
-        @Mixin
-        private ProofOptions proofs = new ProofOptions();
-
+    static final class Get extends Read {
         @Override
         public Integer call() {
-            String response = client().get(path() + "?" + proofs.parameter());
-            CounterDocument found = Json.read(response, CounterDocument.class);
-            verify(found);
-            out().println(json() ? proofs.json(response, found) : found.value().toString());
-            proofs.report(this);
+            read(
+                    path() + "?",
+                    CounterDocument.class,
+                    this::verify,
+                    (found, out) -> out.println(found.value().toString()));
             return 0;
         }
 
@@ -115,30 +105,20 @@ public final class CounterCommand extends ValueCommand {
     }
 
     @Command(name = "delete", description = "Delete a counter, and print its last value at this agent.")
-    static final class Delete extends Named {
-        @Mixin
-        private CopiesOptions copies = new CopiesOptions();
-
+    static final class Delete extends Change {
         @Override
         public Integer call() {
-            String response = client().delete(path() + "?" + copies.parameter(), Map.of());
+            String response = client().delete(path() + query(), Map.of());
             show(response, CounterDocument.class, (counter, out) -> out.println(counter.value()));
             return 0;
         }
     }
 
     @Command(name = "watch", description = "Print the value and then each new one, until interrupted.")
-    static final class Watch extends Named {
-        @Mixin
-        private WatchOptions watch = new WatchOptions();
-
+    static final class Watch extends Follow {
         @Override
-        public Integer call() throws IOException {
-            return watch.follow(
-                    this,
-                    path() + "/watch",
-                    CounterDocument.class,
-                    counter -> counter.value().toString());
+        String line(String change) {
+            return Json.read(change, CounterDocument.class).value().toString();
         }
     }
 }

@@ -2,12 +2,9 @@ package io.murmur.sidecar.cli.merging;
 
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.sidecar.api.http.Json;
-import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ExtremeDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.OfferDocument;
-import java.io.IOException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The commands for maxima and minima, which differ only in their direction. */
@@ -46,16 +43,13 @@ public abstract class ExtremeCommand extends ValueCommand {
         }
     }
 
-    abstract static class Offer extends Named {
+    abstract static class Offer extends Change {
         @Parameters(index = "1", paramLabel = "NUMBER", description = "A signed 64-bit integer.")
         private long number;
 
-        @Mixin
-        private CopiesOptions copies = new CopiesOptions();
-
         @Override
         public Integer call() {
-            String response = client().post(path() + "?" + copies.parameter(), Json.bytes(new OfferDocument(number)));
+            String response = client().post(path() + query(), Json.bytes(new OfferDocument(number)));
             show(response, ExtremeDocument.class, (extreme, out) -> out.println(extreme.value()));
             return 0;
         }
@@ -68,31 +62,24 @@ public abstract class ExtremeCommand extends ValueCommand {
     static final class Lower extends Offer {}
 
     @Command(name = "get", description = "Print the value.")
-    static final class Get extends Named {
-        @Mixin
-        private ProofOptions proofs = new ProofOptions();
-
+    static final class Get extends Read {
         @Override
         public Integer call() {
-            String response = client().get(path() + "?" + proofs.parameter());
-            ExtremeDocument found = Json.read(response, ExtremeDocument.class);
+            read(path() + "?", ExtremeDocument.class, this::verify, (found, out) -> out.println(found.value()));
+            return 0;
+        }
+
+        private void verify(ExtremeDocument found) {
             proofs.check(
                     kind(), name, found, found.proofs(), parts -> ExtremeDocument.of(parts.getFirst(), found.proofs()));
-            out().println(json() ? proofs.json(response, found) : Long.toString(found.value()));
-            proofs.report(this);
-            return 0;
         }
     }
 
     @Command(name = "watch", description = "Print the value and then each new one, until interrupted.")
-    static final class Watch extends Named {
-        @Mixin
-        private WatchOptions watch = new WatchOptions();
-
+    static final class Watch extends Follow {
         @Override
-        public Integer call() throws IOException {
-            return watch.follow(
-                    this, path() + "/watch", ExtremeDocument.class, extreme -> Long.toString(extreme.value()));
+        String line(String change) {
+            return Long.toString(Json.read(change, ExtremeDocument.class).value());
         }
     }
 }

@@ -7,12 +7,10 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ConcurrentValueDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.FieldChangeDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.FieldDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.MapDocument;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -46,7 +44,7 @@ public final class MapCommand extends ValueCommand {
     }
 
     private static String fieldPath(String mapPath, String field) {
-        return mapPath + "/fields/" + Client.escaped(field) + "?";
+        return mapPath + "/fields/" + Client.escaped(field);
     }
 
     /** Returns the name of the field. */
@@ -73,7 +71,7 @@ public final class MapCommand extends ValueCommand {
     @Command(
             name = "put",
             description = "Write a field of a map. It replaces every value of the field that this agent has seen.")
-    static final class Put extends Named {
+    static final class Put extends Change {
         @Parameters(index = "1", paramLabel = "FIELD", description = "The field to write.")
         private String field = "";
 
@@ -90,9 +88,6 @@ public final class MapCommand extends ValueCommand {
                 description = "Read the value from this file, or from standard input if FILE is -.")
         private @Nullable String file;
 
-        @Mixin
-        private CopiesOptions copies = new CopiesOptions();
-
         @Override
         public Integer call() {
             if ((value == null) == (file == null)) {
@@ -102,7 +97,7 @@ public final class MapCommand extends ValueCommand {
                     ? value.getBytes(StandardCharsets.UTF_8)
                     : new InputFile(String.valueOf(file)).bytes();
             show(
-                    client().put(fieldPath(path(), field) + copies.parameter(), body, Map.of()),
+                    client().put(fieldPath(path(), field) + query(), body, Map.of()),
                     FieldChangeDocument.class,
                     (_, out) -> out.println(field + " written to " + name));
             return 0;
@@ -112,45 +107,39 @@ public final class MapCommand extends ValueCommand {
     @Command(
             name = "get",
             description = "Print the latest value of a field. Any that were written concurrently go to standard error.")
-    static final class Get extends Named {
+    static final class Get extends Read {
         @Parameters(index = "1", paramLabel = "FIELD", description = "The field to read.")
         private String field = "";
 
-        @Mixin
-        private ProofOptions proofs = new ProofOptions();
-
         @Override
         public Integer call() {
-            String response = client().get(fieldPath(path(), field) + proofs.parameter());
-            FieldDocument found = Json.read(response, FieldDocument.class);
+            read(fieldPath(path(), field) + "?", FieldDocument.class, this::verify, (found, _) -> printValue(found));
+            return 0;
+        }
+
+        private void verify(FieldDocument found) {
             proofs.checkSame(field, found.field());
             check(proofs, name, found);
-            if (json()) {
-                out().println(proofs.json(response, found));
+        }
+
+        private void printValue(FieldDocument found) {
+            String text = found.value();
+            byte[] value = text == null
+                    ? Base64.getDecoder().decode(found.valueBase64())
+                    : text.getBytes(StandardCharsets.UTF_8);
+            if (proofs.isWanted()) {
+                out().printValueAsLine(value); // the verdict follows
             } else {
-                String text = found.value();
-                byte[] value = text == null
-                        ? Base64.getDecoder().decode(found.valueBase64())
-                        : text.getBytes(StandardCharsets.UTF_8);
-                if (proofs.isWanted()) {
-                    out().printValueAsLine(value); // the verdict follows
-                } else {
-                    out().printValue(value);
-                }
-                concurrent(found).forEach(other -> warn("another value was written concurrently: " + other));
+                out().printValue(value);
             }
-            proofs.report(this);
-            return 0;
+            concurrent(found).forEach(other -> warn("another value was written concurrently: " + other));
         }
     }
 
     @Command(name = "remove", description = "Remove a field from a map. A concurrent write survives.")
-    static final class Remove extends Named {
+    static final class Remove extends Change {
         @Parameters(index = "1", paramLabel = "FIELD", description = "The field to remove.")
         private String field = "";
-
-        @Mixin
-        private CopiesOptions copies = new CopiesOptions();
 
         @Mixin
         private MissingOption missing = new MissingOption();
@@ -160,44 +149,37 @@ public final class MapCommand extends ValueCommand {
             return missing.run(
                     this,
                     () -> show(
-                            client().delete(fieldPath(path(), field) + copies.parameter(), Map.of()),
+                            client().delete(fieldPath(path(), field) + query(), Map.of()),
                             FieldChangeDocument.class,
                             (_, out) -> out.println(field + " removed from " + name)));
         }
     }
 
     @Command(name = "list", description = "List the fields of a map with their values.")
-    static final class ListAll extends Named {
+    static final class ListAll extends Read {
         @Mixin
         private PageOptions page = new PageOptions();
 
-        @Mixin
-        private ProofOptions proofs = new ProofOptions();
-
         @Override
         public Integer call() {
-            String response = client().get(path() + page.query() + "&" + proofs.parameter());
-            MapDocument map = Json.read(response, MapDocument.class);
-            proofs.checkSame(name, map.name());
-            proofs.checkPage(page, map.fields(), map.size(), map.next(), field -> check(proofs, name, field));
-            show(proofs.json(response, map), MapDocument.class, MapCommand::print);
-            proofs.report(this);
+            MapDocument map = read(path() + page.query() + "&", MapDocument.class, this::verify, MapCommand::print);
             warnIfMore(map.next());
             return 0;
+        }
+
+        private void verify(MapDocument map) {
+            proofs.checkSame(name, map.name());
+            proofs.checkPage(page, map.fields(), map.size(), map.next(), field -> check(proofs, name, field));
         }
     }
 
     @Command(name = "watch", description = "Print the changes to a map as they reach this agent, until interrupted.")
-    static final class Watch extends Named {
-        @Mixin
-        private WatchOptions watch = new WatchOptions();
-
+    static final class Watch extends Follow {
         @Override
-        public Integer call() throws IOException {
-            return watch.follow(this, path() + "/watch", FieldChangeDocument.class, change -> {
-                FieldDocument current = change.current();
-                return change.change() + " " + change.field() + (current == null ? "" : " = " + current.content());
-            });
+        String line(String change) {
+            FieldChangeDocument document = Json.read(change, FieldChangeDocument.class);
+            FieldDocument current = document.current();
+            return document.change() + " " + document.field() + (current == null ? "" : " = " + current.content());
         }
     }
 }

@@ -4,11 +4,9 @@ import io.murmur.crdt.part.ValueKind;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.MissingOption;
-import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ElementChangeDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ElementDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.SetDocument;
-import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +33,7 @@ public final class SetCommand extends ValueCommand {
     }
 
     private static String elementPath(String setPath, String element) {
-        return setPath + "/elements/" + Client.escaped(element) + "?";
+        return setPath + "/elements/" + Client.escaped(element);
     }
 
     /** Returns the text of the element. */
@@ -50,17 +48,14 @@ public final class SetCommand extends ValueCommand {
     }
 
     @Command(name = "add", description = "Add an element to a set.")
-    static final class Add extends Named {
+    static final class Add extends Change {
         @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to add.")
         private String element = "";
-
-        @Mixin
-        private CopiesOptions copies = new CopiesOptions();
 
         @Override
         public Integer call() {
             show(
-                    client().put(elementPath(path(), element) + copies.parameter(), new byte[0], Map.of()),
+                    client().put(elementPath(path(), element) + query(), new byte[0], Map.of()),
                     ElementChangeDocument.class,
                     (_, out) -> out.println(element + " added to " + name));
             return 0;
@@ -68,12 +63,9 @@ public final class SetCommand extends ValueCommand {
     }
 
     @Command(name = "remove", description = "Remove an element from a set. A concurrent addition survives.")
-    static final class Remove extends Named {
+    static final class Remove extends Change {
         @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to remove.")
         private String element = "";
-
-        @Mixin
-        private CopiesOptions copies = new CopiesOptions();
 
         @Mixin
         private MissingOption missing = new MissingOption();
@@ -83,68 +75,59 @@ public final class SetCommand extends ValueCommand {
             return missing.run(
                     this,
                     () -> show(
-                            client().delete(elementPath(path(), element) + copies.parameter(), Map.of()),
+                            client().delete(elementPath(path(), element) + query(), Map.of()),
                             ElementChangeDocument.class,
                             (_, out) -> out.println(element + " removed from " + name)));
         }
     }
 
     @Command(name = "contains", description = "Check whether a set contains an element. Exits with 1 if it does not.")
-    static final class Contains extends Named {
+    static final class Contains extends Read {
         @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to look for.")
         private String element = "";
 
-        @Mixin
-        private ProofOptions proofs = new ProofOptions();
-
         @Override
         public Integer call() {
-            String response = client().get(elementPath(path(), element) + proofs.parameter());
-            ElementDocument found = Json.read(response, ElementDocument.class);
-            proofs.checkSame(element, found.element());
-            check(proofs, name, found);
-            out().println(json() ? proofs.json(response, found) : element + " is in " + name);
-            proofs.report(this);
+            read(
+                    elementPath(path(), element) + "?",
+                    ElementDocument.class,
+                    found -> {
+                        proofs.checkSame(element, found.element());
+                        check(proofs, name, found);
+                    },
+                    (_, out) -> out.println(element + " is in " + name));
             return 0;
         }
     }
 
     @Command(name = "list", description = "List the elements of a set, one a line.")
-    static final class ListAll extends Named {
+    static final class ListAll extends Read {
         @Mixin
         private PageOptions page = new PageOptions();
 
-        @Mixin
-        private ProofOptions proofs = new ProofOptions();
-
         @Override
         public Integer call() {
-            String response = client().get(path() + page.query() + "&" + proofs.parameter());
-            SetDocument set = Json.read(response, SetDocument.class);
-            proofs.checkSame(name, set.name());
-            proofs.checkPage(page, set.elements(), set.size(), set.next(), element -> check(proofs, name, element));
-            show(
-                    proofs.json(response, set),
+            SetDocument set = read(
+                    path() + page.query() + "&",
                     SetDocument.class,
-                    (_, out) -> set.elements().forEach(each -> out.println(each.element())));
-            proofs.report(this);
+                    this::verify,
+                    (found, out) -> found.elements().forEach(each -> out.println(each.element())));
             warnIfMore(set.next());
             return 0;
+        }
+
+        private void verify(SetDocument set) {
+            proofs.checkSame(name, set.name());
+            proofs.checkPage(page, set.elements(), set.size(), set.next(), element -> check(proofs, name, element));
         }
     }
 
     @Command(name = "watch", description = "Print the changes to a set as they reach this agent, until interrupted.")
-    static final class Watch extends Named {
-        @Mixin
-        private WatchOptions watch = new WatchOptions();
-
+    static final class Watch extends Follow {
         @Override
-        public Integer call() throws IOException {
-            return watch.follow(
-                    this,
-                    path() + "/watch",
-                    ElementChangeDocument.class,
-                    change -> change.change() + " " + change.element());
+        String line(String change) {
+            ElementChangeDocument document = Json.read(change, ElementChangeDocument.class);
+            return document.change() + " " + document.element();
         }
     }
 }
