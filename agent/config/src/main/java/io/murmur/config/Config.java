@@ -54,6 +54,7 @@ public record Config(
         }
         GossipSettings rounds = gossip.settings();
         long memberNanos = Settings.retentionNanosMin(rounds, membership.settings());
+        // In a tree, tombstones must outlast the clock drift and the time until all agents know of an absent group.
         long groupNanos = swarm.topology == Topology.FLAT
                 ? 0
                 : rounds.driftNanosMax() + tree.settings(gossip.interval()).noticeNanosMax();

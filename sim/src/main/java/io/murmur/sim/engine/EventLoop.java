@@ -10,10 +10,10 @@ import java.util.function.Consumer;
  * Gives a shard's agents their inputs: commands, timers and datagrams. The {@link Timing} decides when each is due.
  *
  * <table>
- * <caption>What happens to an input that is due</caption>
+ * <caption>What happens to an input that is due, by the first row that fits</caption>
  * <tr><th>agent<th>command<th>timer<th>datagram
  * <tr><td>stopped<td>dropped<td>dropped<td>dropped
- * <tr><td>suspended<td>dropped<td>waits<td>dropped
+ * <tr><td>suspended (paused and unreachable)<td>dropped<td>waits<td>dropped
  * <tr><td>otherwise paused<td>dropped<td>waits<td>waits
  * <tr><td>on a machine<td>runs<td>waits<td>waits
  * <tr><td>any other<td>runs<td>runs<td>runs
@@ -30,7 +30,7 @@ final class EventLoop {
     private final TimingWheel timers = new TimingWheel();
     private final PendingTimers pending = new PendingTimers();
     private final PausedAgents paused = new PausedAgents();
-    /** Counts each agent's starts. Timers cannot be cancelled, so this tells those of a predecessor from its own. */
+    /** Each agent's starts, modulo 256. Timers cannot be cancelled, so this tells a predecessor's from its own. */
     private final byte[] generations;
 
     private long lagNanos;
@@ -66,7 +66,7 @@ final class EventLoop {
         return timers;
     }
 
-    /** Returns the current agent's timers that are due in this step. */
+    /** Returns the current agent's timers that are due in this step. Only {@link Continuous} timing has any. */
     PendingTimers pending() {
         return pending;
     }

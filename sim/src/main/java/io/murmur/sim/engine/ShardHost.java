@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * signer or buffer of its own. Nothing here is part of a checkpoint.
  */
 final class ShardHost implements ShardPrograms.Shard {
-    /** The kind of the timer that ends a save. */
+    /** The kind of the timer that ends a save. It shares the agent's timers, so no agent may use this kind. */
     private static final int SAVED = 125;
 
     private static final long SAVE_NANOS = 2_000_000;

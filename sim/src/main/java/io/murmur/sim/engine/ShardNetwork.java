@@ -18,7 +18,7 @@ import io.murmur.sim.network.PairKeys;
  * <li>{@link #depart}: it takes CPU time on {@link Machines}, and waits in the {@link Uplinks}.
  * <li>{@link #carry}: the {@link Timing} loses it, or takes it to the receiver's {@link EventLoop}.
  * <li>{@link #receive}: the routing forwards it, or unwraps the datagram.
- * <li>{@link #deliver}: the agent gets it, if its author is who it claims to be.
+ * <li>{@link #deliver}: the agent gets it, unless pair keys show that its author is not who it claims to be.
  * </ol>
  */
 final class ShardNetwork {
@@ -196,7 +196,7 @@ final class ShardNetwork {
         return sequences[shard.currentLocal()];
     }
 
-    /** Returns how many datagrams an agent has sent so far, within its send budget. */
+    /** Returns how many datagrams an agent has sent so far, without the overhead that its send budget ignores. */
     int sent(int local) {
         return sequences[local] - routing.overhead(local) - keyExchange.overhead(local);
     }
@@ -206,7 +206,7 @@ final class ShardNetwork {
         return payloads[local];
     }
 
-    /** Returns how many bytes an agent has sent so far, modulo 2^32. */
+    /** Returns how many bytes an agent has sent so far, without the routing's overhead, modulo 2^32. */
     int bytesSent(int local) {
         return bytesSent[local];
     }

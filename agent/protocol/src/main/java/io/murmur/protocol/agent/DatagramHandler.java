@@ -194,7 +194,8 @@ final class DatagramHandler {
         }
         AwaitedMembers awaited = AwaitedMembers.orNull(agent.local());
         if (datagram.rosterDigest() != agent.local().roster().digest()) {
-            agent.membership().rosters().differs(datagram, reply, !agent.sync().hasSynchronised());
+            boolean isNew = !agent.sync().hasSynchronised();
+            agent.membership().rosters().onDigestDiffers(datagram, reply, isNew);
         } else if (awaited != null) {
             awaited.onRosterMatched();
         }

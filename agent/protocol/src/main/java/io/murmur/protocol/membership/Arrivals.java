@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Announces the new members that registered with this agent, and the ephemeral ones that it has seen die. It sends
- * each member of the group one batch per interval, which nobody forwards; gossip would send each member every arrival a
+ * each member one batch per interval. Nobody forwards its new members; gossip would send each member every arrival a
  * dozen times. Roster synchronisation repairs losses.
  */
 final class Arrivals {
@@ -31,7 +31,7 @@ final class Arrivals {
         this.claims = claims;
     }
 
-    /** Adds a new member to the next batch. The first after a quiet interval is announced at once. */
+    /** Adds a new or dead member to the next batch. The first after a quiet interval is announced at once. */
     void add(Member member) {
         if (batch.size() == BATCH_MAX) {
             claims.addJoin(Update.by(member.id(), member));

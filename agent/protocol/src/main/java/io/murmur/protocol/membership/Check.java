@@ -12,7 +12,7 @@ sealed class Check permits Suspicion {
         ACCUSATION,
         /** A suspect, which is dead if its timeout elapses and its probes fail. */
         SUSPICION,
-        /** A claim that a live member has left, or that one which is unknown or has left is dead. */
+        /** A claim that a live member has left, or that one which is ephemeral, unlisted or has left is dead. */
         DEPARTURE,
         /** A claim that a member is alive at another address or a distant incarnation. It must respond there. */
         PRESENCE
@@ -23,7 +23,7 @@ sealed class Check permits Suspicion {
     final Update update;
     /** The member as the update describes it. */
     final Member claim;
-    /** The member from which the claim arrived. */
+    /** The member from which the claim arrived, or the first accuser of a suspect. */
     final long sender;
 
     final long startNanos;
@@ -37,7 +37,7 @@ sealed class Check permits Suspicion {
     /** The failures that cannot be this agent's own fault, because a relay sent a nack or there was none. */
     int witnessed;
     /** Whether the latest probe is a single ping, because many checks are open or their budget is low. */
-    boolean direct;
+    boolean singlePing;
 
     /** Whether enough probes have failed. */
     boolean unresponsive;

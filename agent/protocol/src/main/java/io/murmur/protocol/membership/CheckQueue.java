@@ -150,7 +150,7 @@ final class CheckQueue implements AwaitedMembers.Checks {
     /** Starts the probes that are due. Removes and returns the checks whose probes have failed and whose time is up. */
     List<Check> advance() {
         List<Check> failed = new ArrayList<>(0);
-        int vacant = probesMax() - prober.checks();
+        int vacant = probesMax() - prober.checksInFlight();
         long earliest = Long.MAX_VALUE;
         for (Check check : open) {
             if (check.dueNanos() > local.nowNanos()) {
@@ -174,9 +174,11 @@ final class CheckQueue implements AwaitedMembers.Checks {
                 / (Math.max(RATE, local.roster().live() / RATE) + local.roster().ephemeral());
         long fullNanos = datagramNanos * (check.usesRelays() ? DATAGRAMS_PER_PROBE : 2);
         check.probing = true;
-        check.direct = check.kind != Check.Kind.PRESENCE && (isCrowded() || !budget.holds(local.nowNanos(), fullNanos));
+        check.singlePing =
+                check.kind != Check.Kind.PRESENCE && (isCrowded() || !budget.holds(local.nowNanos(), fullNanos));
         if (check.concernsFailure()) {
-            budget.take(local.nowNanos(), check.direct ? datagramNanos : fullNanos, BURST_SECONDS * NANOS_PER_SECOND);
+            budget.take(
+                    local.nowNanos(), check.singlePing ? datagramNanos : fullNanos, BURST_SECONDS * NANOS_PER_SECOND);
         }
         prober.check(check);
     }

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The queue is usually empty, and then allocates nothing.
  */
 final class ClaimQueue {
+    /** Up to this many live members, a claim is sent once more for each of them. */
     static final int SMALL_SWARM_MAX = 12;
+
     private static final int RETRANSMIT_MULTIPLIER = 4;
 
     /** A join in a burst is transmitted this many times less often than other claims. */
@@ -79,8 +81,8 @@ final class ClaimQueue {
     }
 
     /**
-     * Queues the claim of a new member. In a burst, pushing each claim to the last few agents costs more than letting
-     * them pull all that they missed at once.
+     * Queues the claim of a new member, or another of the {@link Arrivals}. In a burst, pushing each claim to the last
+     * few agents costs more than letting them pull all that they missed at once.
      */
     void addJoin(Update update) {
         Claim claim = new Claim(update, claims.isEmpty() ? 1 : BURST_WEIGHT);

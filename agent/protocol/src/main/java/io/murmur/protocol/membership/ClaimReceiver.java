@@ -8,6 +8,8 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.Message.Update;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,7 @@ final class ClaimReceiver {
         ANSWER,
         /**
          * A newcomer takes the dead from the agent that it has asked for them. It needs them to accept their facts, and
-         * probing them all would take longer with each death.
+         * probing them all would take longer with each death. Unless a fact waits, it probes them first.
          */
         INHERIT_DEATH,
         /** A dead member says that a dead one left. Behind a one-way partition, members move to a tree of their own. */
@@ -51,6 +53,9 @@ final class ClaimReceiver {
     private final long sender;
     private final Address from;
 
+    /** The new members that the roster has yet to list, in the order of their ids. Most datagrams allocate no list. */
+    private List<Member> collected = List.of();
+
     ClaimReceiver(AgentContext local, Membership membership, long sender, Address from) {
         this.local = local;
         this.membership = membership;
@@ -60,18 +65,43 @@ final class ClaimReceiver {
 
     /** Handles a datagram's gossip (Update) and its entries of the sender's roster (Known), in their order. */
     void receiveAll(DatagramReader datagram) {
-        NewMembers added = new NewMembers(local, membership);
         for (int i = 0; i < datagram.size(); i++) {
             Message message = datagram.message(i);
-            if (message instanceof Message.Known(Member member) && !added.offer(member)) {
-                added.flush();
+            if (message instanceof Message.Known(Member member) && !collect(member)) {
+                addCollected();
                 receive(Update.by(sender, member), false);
             } else if (message instanceof Update update) {
-                added.flush();
+                addCollected();
                 receive(update, true);
             }
         }
-        added.flush();
+        addCollected();
+    }
+
+    /**
+     * Collects a claim if it only adds a member to a group, and continues the order of ids. The roster then changes
+     * once for all such members. Returns whether it did.
+     */
+    private boolean collect(Member claimed) {
+        boolean accepted = local.isInGroup()
+                && claimed.status() == Status.ALIVE
+                && (collected.isEmpty()
+                        || Long.compareUnsigned(collected.getLast().id(), claimed.id()) < 0)
+                && local.roster().size() + collected.size()
+                        < membership.settings().membersMax()
+                && local.roster().find(claimed.id()) == null;
+        if (accepted) {
+            collected = collected.isEmpty() ? new ArrayList<>() : collected;
+            collected.add(local.tools().members().apply(claimed));
+        }
+        return accepted;
+    }
+
+    private void addCollected() {
+        if (!collected.isEmpty()) {
+            membership.updater().addAll(collected);
+            collected = List.of();
+        }
     }
 
     /**

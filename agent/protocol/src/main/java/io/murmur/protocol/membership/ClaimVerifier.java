@@ -266,7 +266,8 @@ final class ClaimVerifier {
     private void referToAccuser(Check check) {
         Member accuser = local.roster().find(check.sender);
         if (accuser != null) {
-            local.send(accuser.address(), new Message.PingRequest(0, check.claim.id(), check.claim.address()));
+            Member accused = check.claim;
+            local.send(accuser.address(), new Message.PingRequest(Probe.REFERRAL, accused.id(), accused.address()));
         }
     }
 
@@ -283,7 +284,7 @@ final class ClaimVerifier {
 
     /** Returns whether something shows that the probe did not fail by this agent's own fault. */
     private boolean isWitnessed(Check check, Probe probe) {
-        if (check.direct) {
+        if (check.singlePing) {
             return hasHeardSince(probe.startNanos - settings.probeIntervalNanos());
         }
         return probe.relays.length == 0 ? check.usesRelays() : probe.nacks() > 0;
@@ -301,7 +302,7 @@ final class ClaimVerifier {
      * A single ping is lost more easily, and refutations indicate how much is lost.
      */
     private int witnessesNeeded(Check check) {
-        if (check.direct && credibility.hasRefutations()) {
+        if (check.singlePing && credibility.hasRefutations()) {
             return credibility.isDoubtful() ? PINGS_MAX : PINGS_MAX / 2;
         }
         return (check.kind == Kind.DEPARTURE && !check.claim.ephemeral()) || credibility.hasRefutations() ? 2 : 1;

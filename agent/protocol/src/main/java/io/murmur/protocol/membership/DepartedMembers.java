@@ -56,7 +56,7 @@ final class DepartedMembers {
         this.local = local;
     }
 
-    /** Returns whether a claim reports a death recent enough to be remembered. */
+    /** Returns whether a claim reports a lasting member's death, recent enough to be remembered. */
     static boolean isRecentDeath(Update update, long nowMillis, MembershipSettings settings) {
         return update.member().isAbsent()
                 && Math.abs(nowMillis - update.deathMillis()) < settings.forgetNanos() / NANOS_PER_MILLI;

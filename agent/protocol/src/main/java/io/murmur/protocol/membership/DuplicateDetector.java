@@ -36,7 +36,7 @@ final class DuplicateDetector {
     private static final int CHALLENGES_MAX = 5;
     /** The low bits of a start time are random, to break ties between agents that start simultaneously. */
     private static final int RANDOM_BITS = 20;
-    /** Makes a silent agent younger than every active one, whatever their start times. */
+    /** The sign bit of a start time. It makes a silent agent younger than every active one. */
     private static final long SILENT = Long.MIN_VALUE;
 
     private static final int NO_NONCE = 0;
@@ -96,6 +96,7 @@ final class DuplicateDetector {
         return 1 + Math.floorMod(local.nonce(), Integer.MAX_VALUE);
     }
 
+    /** A challenge is a ping with the nonce as its sequence number, and the start time in place of its target. */
     private void challenge(Address address) {
         challenged = address;
         responded = false;

@@ -45,7 +45,7 @@ public final class OwnClaims {
 
     /** Handles the timeout of a registration. */
     public void onRegistrationTimer(long turn) {
-        if (registration != null && registration.endsAt(turn)) {
+        if (registration != null && registration.onTimeout(turn)) {
             registration = null;
         }
     }

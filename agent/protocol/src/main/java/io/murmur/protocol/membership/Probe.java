@@ -9,6 +9,9 @@ final class Probe {
     /** The bit in which the sequence number of the retry differs, so that the first ping's round trip is known. */
     static final int RETRY = 1;
 
+    /** The sequence number of a request whose sender has reached the target itself, and awaits no result. */
+    static final int REFERRAL = 0;
+
     private static final long[] NO_RELAYS = {};
 
     final int sequence;
@@ -35,6 +38,7 @@ final class Probe {
     /** Whether the send budget prevented a ping. */
     boolean throttled;
 
+    /** The next in the list of probes in flight. */
     @Nullable
     Probe next;
 

@@ -55,6 +55,7 @@ public final class Prober {
     /** Null until a probe arrives while the regular send budget is exhausted. */
     private @Nullable ProbeReserve reserve;
 
+    /** The first in the list of probes in flight. */
     private @Nullable Probe open;
 
     /** The last probe that failed. If its ack arrives after all, the timeout was too short. */
@@ -62,9 +63,12 @@ public final class Prober {
 
     private int sequence;
     private int turn;
+
+    // The cycle of targets: the next slot of the roster, the step to the one after, and the number of slots to go.
     private int slot;
     private int stride = 1;
     private int remaining;
+
     /** The local health multiplier (Lifeguard §IV-A). It makes a slow agent suspect fewer healthy members. */
     private int awareness;
 
@@ -245,7 +249,7 @@ public final class Prober {
     }
 
     /** Returns the number of checks' probes in flight. */
-    int checks() {
+    int checksInFlight() {
         return count(probe -> probe.check != null);
     }
 
@@ -310,7 +314,7 @@ public final class Prober {
             remove(probe);
             respond(probe, probe.request, false);
             membership.onRequestFailed(probe.request, probe.target);
-        } else if (!probe.retried && (probe.check == null || !probe.check.direct)) {
+        } else if (!probe.retried && (probe.check == null || !probe.check.singlePing)) {
             probe.retried = true;
             ping(probe, local.roster().find(probe.targetId));
             if (probe.check == null || probe.check.usesRelays()) {

@@ -43,8 +43,8 @@ final class Registration {
         var _ = request();
     }
 
-    /** Handles a timeout. Returns whether the registration has ended without a response. */
-    boolean endsAt(long turn) {
+    /** Sends the next request after a timeout. Returns whether the registration has instead ended unanswered. */
+    boolean onTimeout(long turn) {
         return turn == Timer.turn(dueNanos) && (local.lifecycle() != Lifecycle.READY || !request());
     }
 

@@ -48,9 +48,10 @@ public final class RosterSync {
      * Starts a comparison with a sender whose roster digest differs. Also notifies it if it is not alive in this
      * roster.
      *
-     * @param isNew whether this agent is not ready yet. Among ephemeral members, claims are always in flight
+     * @param isNew whether this agent has yet to synchronise. Among ephemeral members it then does not wait for the
+     *     claims in flight, because there always are some
      */
-    public void differs(DatagramReader header, Reply reply, boolean isNew) {
+    public void onDigestDiffers(DatagramReader header, Reply reply, boolean isNew) {
         notifyUnlessAlive(header.sender(), reply);
         if (local.nowNanos() - comparedNanos
                 >= compareNanos(isNew && local.roster().ephemeral() > 0)) {

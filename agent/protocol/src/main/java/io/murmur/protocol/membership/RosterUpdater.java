@@ -143,7 +143,7 @@ final class RosterUpdater {
         return Update.diedAt(known ? Math.min(update.deathMillis(), nowMillis) : nowMillis, member);
     }
 
-    /** Gossip has no budget for the many deaths of ephemeral members, and would go to the dead. */
+    /** Gossip alone is too slow: it has no budget for the many deaths of ephemeral members, and goes to the dead. */
     private boolean announcesDeathOf(Member member) {
         return member.status() == Status.DEAD
                 && member.ephemeral()

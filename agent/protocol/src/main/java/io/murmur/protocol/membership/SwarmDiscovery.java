@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins the swarm and heals partitions. At start-up the agent retries its seeds until one responds. Afterwards it
- * periodically sends a join to a dead member, and in a flat swarm also to a seed that is not a live member.
+ * periodically sends a join to a dead member, and in a flat swarm also to a seed that is not a live member. It
+ * therefore owns the {@link DepartedMembers}, and answers the other parts' questions about them.
  */
 public final class SwarmDiscovery {
     /** The number of seeds contacted per attempt, except by an agent that needs a group: it must join only one. */
@@ -33,7 +34,7 @@ public final class SwarmDiscovery {
     private final MembershipSettings settings;
     private final Extension extension;
     private List<Address> seeds = List.of();
-    /** How many of the seeds are configured. They come before the remembered members. */
+    /** How many of the seeds are configured. They come before the members remembered from the previous run. */
     private int configured;
     /** Whether the agent waits for a seed indefinitely. */
     private boolean required;

@@ -3,6 +3,10 @@
  * <i>claim</i> is SWIM's membership update. {@link Membership} receives all inputs. {@code SwarmDiscovery} joins the
  * swarm and heals partitions.
  *
+ * <p><b>Terms.</b> A member is <i>lasting</i> unless it is ephemeral, and <i>absent</i> if it is lasting and dead. The
+ * <i>registrar</i> is the live lasting member with the lowest id. A probe's <i>relay</i> pings the target on this
+ * agent's behalf, whereas a <i>relayed</i> address is that of an agent which peers cannot reach directly.
+ *
  * <p><b>A claim's path.</b> Start with {@code ClaimReceiver}, which lists what can become of a claim. One about this
  * agent goes to {@link OwnClaims}, and a third party's risky one to {@code ClaimVerifier}. {@code RosterUpdater}
  * applies those that are harmless or verified, and {@code ClaimQueue} gossips them on.

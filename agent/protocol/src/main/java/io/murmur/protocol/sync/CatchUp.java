@@ -53,7 +53,7 @@ final class CatchUp {
     private long drainedMillis;
 
     /** The last refused entry that a match cannot account for. */
-    private @Nullable Refusal refusal;
+    private @Nullable RefusedEntry refused;
 
     /** Whether the roster has listed a live peer. */
     private boolean hadPeers;
@@ -117,12 +117,12 @@ final class CatchUp {
         firstHistoryNanos = NEVER;
     }
 
-    void onRefused(Refusal entry) {
-        refusal = entry;
+    void onRefused(RefusedEntry entry) {
+        refused = entry;
     }
 
     boolean awaitsRefusedEntry() {
-        return refusal != null && !refusal.isResolved(local.gossipedState(), local.nowNanos());
+        return refused != null && !refused.isResolved(local.gossipedState(), local.nowNanos());
     }
 
     /** Handles a response whose root differs. */

@@ -26,7 +26,7 @@ public final class EphemeralRules {
     }
 
     /** Returns whether a match could show anything that these rules must remember. */
-    static boolean concern(AgentContext local) {
+    static boolean mayApply(AgentContext local) {
         return local.isEphemeral() || local.peers() == local.roster().ephemeral();
     }
 
@@ -51,11 +51,6 @@ public final class EphemeralRules {
     public boolean reliesOnLasting() {
         return local.isEphemeral()
                 && (matchedLasting || !extension.isOnlyGroup() || local.roster().any(member -> !member.ephemeral()));
-    }
-
-    /** Returns whether the next exchange should be with a lasting member. An ephemeral peer may lack the state too. */
-    public static boolean prefersLasting(AgentContext local, Synchronisation sync) {
-        return sync.isCatchingUp() && local.roster().isMixed();
     }
 
     /** Returns whether a peer's history counts. An ephemeral one's does only if there is no lasting peer to ask. */

@@ -41,7 +41,7 @@ final class Evidence {
             inFlightNanos = nowNanos;
         } else {
             onMissing(nowNanos);
-            onMissed(nowMillis - ageNanos / NANOS_PER_MILLI);
+            lowerOldestMissed(nowMillis - ageNanos / NANOS_PER_MILLI);
             overdueNanos = ageNanos < QUIET_NANOS ? overdueNanos : nowNanos;
         }
     }
@@ -52,7 +52,7 @@ final class Evidence {
     }
 
     /** Records that the agent has lacked an entry that was written at a time. */
-    void onMissed(long writtenMillis) {
+    void lowerOldestMissed(long writtenMillis) {
         oldestMissedMillis = Math.min(oldestMissedMillis, writtenMillis);
     }
 

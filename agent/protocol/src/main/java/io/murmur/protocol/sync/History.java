@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param periods disjoint and ascending; at most {@value #PERIODS_MAX}, so the oldest gaps are closed
  * @param heardVersion the version above which the holder's writes are offline writes: it has not sent them, or has
  *     heard from no peer since
- * @param refused whether the holder has refused an entry since its last match. A host saves this and the version with
- *     the periods, but they are not part of their encoding
+ * @param refused whether the holder is {@link SyncState#INCOMPLETE}. A host saves this and the version with the
+ *     periods, but they are not part of their encoding
  */
 public record History(List<Period> periods, long heardVersion, boolean refused) {
     /** The history of a new agent. */

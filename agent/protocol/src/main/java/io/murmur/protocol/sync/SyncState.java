@@ -2,7 +2,7 @@ package io.murmur.protocol.sync;
 
 /** Up to when an agent has its peers' entries. The package lists the transitions. */
 public enum SyncState {
-    /** It has started without a history, and has yet to match a peer. */
+    /** It has started without a history, and has yet to continue a peer's or find that the swarm is new. */
     NEW,
     /** It has every entry, except those in flight. Only in this state does its history reach the present. */
     CURRENT,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves an agent between the {@link SyncState}s, as the package describes. It collects {@code Evidence} and keeps its
- * {@code OwnHistory} in every state, and runs a {@code CatchUp} in all but the current one.
+ * {@code OwnHistory} in every state, and runs a {@code CatchUp} in all but {@code CURRENT}.
  *
  * <p>The predicates answer three different questions.
  * <ul>
@@ -60,10 +60,10 @@ public final class Synchronisation {
     private final Evidence evidence = new Evidence();
     private final OwnHistory history = new OwnHistory();
 
-    /** The state that was last entered. No timer ends the current one, so {@link #state()} may be ahead of this. */
+    /** The state that was last entered. No timer ends {@code CURRENT}, so {@link #state()} may be ahead of this. */
     private SyncState entered = NEW;
 
-    /** Null exactly while the entered state is the current one, once the agent has started. */
+    /** Null exactly while the entered state is {@code CURRENT}, once the agent has started. */
     private @Nullable CatchUp catchUp;
 
     /** Null until the agent refuses an entry. */
@@ -98,12 +98,12 @@ public final class Synchronisation {
         return synchronised || synchronisedEarlier;
     }
 
-    /** Returns whether the agent has had its peers' state at least once since it started. */
+    /** Returns whether the agent has had its peers' state since it started, or has stopped waiting for it. */
     public boolean hasSynchronised() {
         return synchronised;
     }
 
-    /** Returns whether the agent has had its peers' state since it started, and has refused none of it. */
+    /** Returns whether the agent {@link #hasSynchronised}, and is not incomplete. */
     public boolean isReady() {
         return synchronised && !isIncomplete();
     }
@@ -144,8 +144,9 @@ public final class Synchronisation {
         return ephemeralRules;
     }
 
-    boolean isCatchingUp() {
-        return entered != CURRENT;
+    /** Returns whether the next exchange should be with a lasting member. An ephemeral peer may lack the state too. */
+    public boolean prefersLastingPeer() {
+        return entered != CURRENT && local.roster().isMixed();
     }
 
     private boolean isInSyncOrAlone() {
@@ -165,7 +166,7 @@ public final class Synchronisation {
         return local.nowNanos() - evidence.matchedNanos();
     }
 
-    /** Returns when the catch-up began, or else the open period of the history. */
+    /** Returns when the catch-up began, or else when the open period of the history did. */
     public long sinceMillis() {
         return catchUp == null ? history.openFromMillis() : catchUp.startMillis();
     }
@@ -240,11 +241,11 @@ public final class Synchronisation {
     /** Handles a peer's entry that did not fit. */
     public void onRefused(Hash key, long version) {
         fullState = isFull() ? fullState : FullState.of(local.state(), local.nowNanos());
-        evidence.onMissed(Version.millis(version));
+        evidence.lowerOldestMissed(Version.millis(version));
         // The agent now lacks an entry, so it must not answer from its state or raise its watermark.
         CatchUp behind = fallBehind(INCOMPLETE);
         if (extension.hasOtherGroups() && Scope.SWARM.covers(key.prefix())) {
-            behind.onRefused(new Refusal(key, version, local.gossipedState().watermark(), local.nowNanos()));
+            behind.onRefused(new RefusedEntry(key, version, local.gossipedState().watermark(), local.nowNanos()));
         }
     }
 
@@ -281,7 +282,7 @@ public final class Synchronisation {
             requestHistory(behind, peer, true);
         }
         evidence.onMatch(local.nowNanos(), isIncomplete());
-        if (ephemeralRules != null || EphemeralRules.concern(local)) {
+        if (ephemeralRules != null || EphemeralRules.mayApply(local)) {
             ephemeralRules().onMatch(peer);
         }
     }
@@ -451,6 +452,7 @@ public final class Synchronisation {
             return;
         }
         long searchNanos = Math.min(SEARCH_NANOS, timing.tombstoneNanos());
+        // New agents that reach only each other cannot be told from a new swarm, so they too are ready and current.
         if (behind.isSwarmNew()) {
             becomeCurrent(behind, behind.startMillis());
         } else if (isInSync() && behind.hasHadHistoryFor(searchNanos)) {
@@ -466,7 +468,7 @@ public final class Synchronisation {
         }
     }
 
-    /** Enters a state other than the current one. Earlier matches no longer count. */
+    /** Enters a state other than {@code CURRENT}. Earlier matches no longer count. */
     private CatchUp fallBehind(SyncState next) {
         CatchUp behind = catchUp;
         if (behind == null) {

@@ -12,7 +12,9 @@
  * from                       to          when
  * current                    returning   it has matched no peer for too long
  * any                        incomplete  it refuses an entry for lack of room
- * incomplete                 returning   its peers have nothing more to send; to rejoining if a rejoin runs
+ * incomplete                 returning   it matches a peer that has a history, or its peers have nothing more to send;
+ *                                        in a tree it also awaits its last {@code RefusedEntry}
+ * incomplete                 rejoining   the same, while a rejoin runs
  * any but incomplete         rejoining   a rejoin withholds its values
  * rejoining                  returning   the rejoin ends
  * new, returning, rejoining  current     it matches a peer that kept running, or concludes that none did

@@ -119,7 +119,7 @@ final class FlatMembership implements Host {
 
     private void compareRosters(DatagramReader datagram, Reply reply) {
         if (datagram.rosterDigest() != flat.roster().digest()) {
-            membership.rosters().differs(datagram, reply, false);
+            membership.rosters().onDigestDiffers(datagram, reply, false);
         }
     }
 
@@ -135,7 +135,9 @@ final class FlatMembership implements Host {
             case Timer.SUSPICION -> membership.onSuspicionTimer(timer.turn());
             case Timer.JOIN -> membership.discovery().join(timer.turn());
             case Timer.HEAL -> membership.discovery().heal(timer.turn());
-            default -> {} // the agent's own membership settles duplicate identities
+            // The agent's own membership settles duplicate identities. No batch of arrivals is sent, so the deaths of
+            // ephemeral members spread by gossip alone.
+            default -> {}
         }
         scheduleRound();
     }

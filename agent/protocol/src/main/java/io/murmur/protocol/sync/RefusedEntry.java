@@ -13,7 +13,7 @@ import io.murmur.protocol.state.State;
  * @param watermark the agent's watermark at the refusal
  * @param refusedNanos the time of the refusal
  */
-record Refusal(Hash key, long version, long watermark, long refusedNanos) {
+record RefusedEntry(Hash key, long version, long watermark, long refusedNanos) {
     /**
      * The wait for the entry ends after this long, because its last holder may have died. Another group that had it
      * would have sent it again by then.
