@@ -2,6 +2,7 @@ package io.murmur.sim.decide;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.agreement.Block;
 import io.murmur.voting.agreement.Decision;
 import io.murmur.voting.agreement.Phase;

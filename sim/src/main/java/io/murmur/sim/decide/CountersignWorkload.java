@@ -3,9 +3,9 @@ package io.murmur.sim.decide;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.agreement.Block;
 import io.murmur.voting.chain.DecisionView;
-import io.murmur.voting.chain.VoterDirectory;
 import io.murmur.voting.countersign.Attestation;
 import io.murmur.voting.countersign.Collected;
 import io.murmur.voting.countersign.Countersignature;
@@ -61,7 +61,7 @@ final class CountersignWorkload {
         long endNanos = time.nowNanos() + WAIT_NANOS;
         while (time.nowNanos() < endNanos && certificates() < honest.size()) {
             honest.forEach(agent -> collect(agent, certificate.block()));
-            time.run(() -> false, time.nowNanos() + POLL_NANOS);
+            swarm.run(() -> false, time.nowNanos() + POLL_NANOS);
         }
         EpochTrail trail = Objects.requireNonNull(view.trail(certificate.block().epoch()));
         return honest.stream()
@@ -86,8 +86,8 @@ final class CountersignWorkload {
                 epoch,
                 0,
                 fingerprints,
-                signatures.countersigner(DecisionsSwarm.AUTHORITY, false),
-                signatures.of(DecisionsSwarm.AUTHORITY),
+                signatures.countersigner(IdealSignatures.AUTHORITY, false),
+                signatures.of(IdealSignatures.AUTHORITY),
                 swarm.hasher());
         byte[] key = through.decisions().attestationKey(attestation);
         through.input(
@@ -114,7 +114,7 @@ final class CountersignWorkload {
     }
 
     private boolean verifies(Collected.Complete complete, Certificate certificate) {
-        Bytes authority = IdealSignatures.key(DecisionsSwarm.AUTHORITY);
+        Bytes authority = IdealSignatures.key(IdealSignatures.AUTHORITY);
         DecisionProof proof = new DecisionProof(complete.trail(), Bytes.NONE, Bytes.NONE, certificate);
         return new CountersignatureCheck(signatures::verify, signatures.countersigner(0, false), swarm.hasher())
                         .verify(
@@ -134,9 +134,7 @@ final class CountersignWorkload {
         return pending.quorum() == epoch.voterSet().quorum()
                 && pending.weight() < pending.quorum()
                 && honest.stream()
-                        .noneMatch(agent -> missing.contains(
-                                VoterDirectory.identity(IdealSignatures.key(agent.index()), swarm.hasher())
-                                        .prefix()));
+                        .noneMatch(agent -> missing.contains(agent.agent().id()));
     }
 
     private static String summary(@Nullable Collected outcome) {

@@ -2,42 +2,44 @@ package io.murmur.sim.decide;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Host;
-import io.murmur.protocol.host.SeedList;
-import io.murmur.protocol.roster.Endpoint;
-import io.murmur.protocol.wire.DatagramLayout;
-import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.engine.Backup;
+import io.murmur.sim.store.InMemoryRecordStore;
 import io.murmur.voting.Decider;
 import io.murmur.voting.Decisions;
 import io.murmur.voting.chain.DecisionEvent;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A machine in a {@link DecisionsSwarm}. It hosts one agent, and its disk and wall clock survive restarts. */
-final class DecidingAgent implements Host {
-    private static final int DATAGRAM_BYTES_MAX = DatagramLayout.DATAGRAM_BYTES;
+/** An agent of a {@link DecisionsSwarm}, with what the engine does not keep for it across restarts. */
+final class DecidingAgent {
+    private static final int SEEDS_MAX = 16;
 
     private final int index;
     private final DecisionsSwarm swarm;
-    private final DatagramWriter writer = new DatagramWriter();
-    private final byte[] buffer = new byte[DATAGRAM_BYTES_MAX];
-    private final List<DecisionEvent.Decided> decided = new ArrayList<>();
-    private SimulatedDisk disk;
-    private @Nullable Agent agent;
+    private RecordStore records = new InMemoryRecordStore();
+    private long knownBlocks;
+
+    /** The copy from which it starts next. Null if it is running, or its disk is as it left it. */
+    private @Nullable Disk restored;
+
     private int starts;
     private int crashesInForce;
     private long aheadNanos;
     private boolean isVoter;
     private boolean isForked;
 
-    DecidingAgent(int index, DecisionsSwarm swarm, SimulatedDisk disk) {
+    /** A copy of an agent's disk. */
+    record Disk(Backup kernel, Map<String, Bytes> records, long knownBlocks) {}
+
+    DecidingAgent(int index, DecisionsSwarm swarm) {
         this.index = index;
         this.swarm = swarm;
-        this.disk = disk;
     }
 
     int index() {
@@ -45,7 +47,7 @@ final class DecidingAgent implements Host {
     }
 
     boolean isRunning() {
-        return agent != null;
+        return swarm.engine().running(index);
     }
 
     /** Returns how often the agent has started. */
@@ -65,11 +67,15 @@ final class DecidingAgent implements Host {
 
     /** Returns the length of the chain up to its last known result. */
     long knownBlocks() {
-        return disk.knownBlocks();
+        return knownBlocks;
+    }
+
+    RecordStore records() {
+        return records;
     }
 
     Agent agent() {
-        return Objects.requireNonNull(agent, "the agent is down");
+        return Objects.requireNonNull(isRunning() ? swarm.engine().agent(index) : null, "the agent is down");
     }
 
     Decisions decisions() {
@@ -78,20 +84,20 @@ final class DecidingAgent implements Host {
 
     void start() {
         isVoter = false;
-        agent = swarm.newAgent(this, disk, starts++);
-        input(started -> {
-            started.clock(swarm.nowNanos(), 0, aheadNanos);
-            started.start(swarm.nowNanos(), SeedList.of(swarm.seeds(index)));
-        });
+        starts++;
+        restored = null;
+        List<Integer> seeds = IntStream.range(0, Math.min(SEEDS_MAX, swarm.agents().size()))
+                .filter(seed -> seed != index)
+                .boxed()
+                .toList();
+        swarm.engine().start(index, seeds, true, aheadNanos);
+        swarm.report();
     }
 
     /** Kills the agent. Crashes may overlap: it stays down until each has ended. */
     void crash() {
         crashesInForce++;
-        if (agent != null) {
-            disk.save(agent);
-            agent = null;
-        }
+        swarm.engine().crash(index);
     }
 
     void endCrash() {
@@ -100,16 +106,18 @@ final class DecidingAgent implements Host {
         }
     }
 
-    SimulatedDisk backUp() {
-        if (agent != null) {
-            disk.save(agent);
-        }
-        return disk.copy();
+    /** Adds its voting records to the engine's backup. */
+    Disk backUp(Backup kernel) {
+        return restored == null ? new Disk(kernel, records.readAll(), knownBlocks) : restored;
     }
 
     /** Replaces the disk of a crashed agent. */
-    void restore(SimulatedDisk copy) {
-        disk = copy;
+    void restore(Disk copy) {
+        restored = copy;
+        swarm.engine().restore(index, copy.kernel());
+        records = new InMemoryRecordStore();
+        var _ = records.persist(copy.records());
+        knownBlocks = copy.knownBlocks();
     }
 
     void fork() {
@@ -118,51 +126,19 @@ final class DecidingAgent implements Host {
 
     void shiftClock(long nanos) {
         aheadNanos += nanos;
-        input(running -> running.clock(swarm.nowNanos(), 0, aheadNanos));
+        swarm.engine().setClockOffset(index, aheadNanos);
+        swarm.report();
     }
 
-    long wallMillis() {
-        return (swarm.nowNanos() + aheadNanos) / Timeline.MILLI;
-    }
-
-    /**
-     * Delivers an input unless the agent is down. Results are reported afterwards, since observers must not re-enter
-     * it.
-     */
+    /** Delivers an input unless the agent is down. */
     void input(Consumer<Agent> input) {
-        if (agent != null) {
-            input.accept(agent);
-            decided.forEach(result -> swarm.report(this, result));
-            decided.clear();
-        }
+        swarm.engine().command(index, input);
+        swarm.report();
     }
 
-    @Override
-    public DatagramWriter borrowBuffer(Endpoint to) {
-        writer.wrap(buffer, 0, buffer.length);
-        return writer;
-    }
-
-    @Override
-    public void send(Endpoint to, DatagramWriter datagram) {
-        swarm.send(this, to.address(), Arrays.copyOf(buffer, datagram.length()));
-    }
-
-    @Override
-    public void schedule(long delayNanos, long token) {
-        int scheduledIn = starts;
-        swarm.time().after(delayNanos, () -> {
-            if (starts == scheduledIn) {
-                input(running -> running.fire(swarm.nowNanos(), token));
-            }
-        });
-    }
-
-    @Override
-    public void observe(Event event) {
+    void observe(Event event) {
         if (event instanceof DecisionEvent.Decided result) {
-            decided.add(result);
-            disk.recordBlock(result.height());
+            knownBlocks = Math.max(knownBlocks, result.height() + 1);
         } else if (event instanceof DecisionEvent.EpochStarted epoch) {
             isVoter = epoch.isVoter();
         }

@@ -20,6 +20,9 @@ public sealed interface DecisionsFault {
     /** A share of the datagrams is lost, and the rest are delayed by up to {@code latencyNanos}. */
     record Loss(TimeSpan span, double share, long latencyNanos) implements DecisionsFault {}
 
+    /** Other work takes a share of the one core that each of these agents has. */
+    record Load(TimeSpan span, List<Integer> agents, double share) implements DecisionsFault {}
+
     /** The wall clocks of agents are ahead, or behind if the offset is negative. */
     record Clock(TimeSpan span, List<Integer> agents, long aheadNanos) implements DecisionsFault {}
 

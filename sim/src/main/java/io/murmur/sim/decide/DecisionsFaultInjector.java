@@ -3,10 +3,12 @@ package io.murmur.sim.decide;
 import io.murmur.sim.decide.DecisionsFault.Clock;
 import io.murmur.sim.decide.DecisionsFault.Crash;
 import io.murmur.sim.decide.DecisionsFault.Fork;
+import io.murmur.sim.decide.DecisionsFault.Load;
 import io.murmur.sim.decide.DecisionsFault.Loss;
 import io.murmur.sim.decide.DecisionsFault.Partition;
 import io.murmur.sim.decide.DecisionsFault.Replace;
 import io.murmur.sim.decide.DecisionsFault.Restore;
+import io.murmur.sim.engine.Backup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +22,6 @@ final class DecisionsFaultInjector {
     private final DecisionsSwarm swarm;
     private final SimulatedAuthority authority;
     private final Timeline time;
-    private final DecisionsNetwork network;
     /** The agents that will be restored or crash permanently, once for each such fault. */
     private final List<Integer> toLoseDisk = new ArrayList<>();
 
@@ -30,7 +31,6 @@ final class DecisionsFaultInjector {
         this.swarm = swarm;
         this.authority = authority;
         this.time = swarm.time();
-        this.network = swarm.network();
     }
 
     /** Schedules a fault. Its times are relative to now. */
@@ -48,9 +48,7 @@ final class DecisionsFaultInjector {
                 toLoseDisk.addAll(agents);
                 during(span, () -> each(agents, restore), () -> each(agents, DecidingAgent::endCrash));
             }
-            case Partition(TimeSpan span, List<Integer> agents) ->
-                during(span, () -> network.cutOff(agents), () -> network.reconnect(agents));
-            case Loss loss -> during(loss.span(), () -> network.add(loss), () -> network.remove(loss));
+            case Partition _, Loss _, Load _ -> during(fault.span(), () -> swarm.begin(fault), () -> swarm.end(fault));
             case Clock(TimeSpan span, List<Integer> agents, long aheadNanos) ->
                 during(
                         span,
@@ -74,13 +72,14 @@ final class DecisionsFaultInjector {
     private void schedule(Fork fork) {
         Consumer<DecidingAgent> restore = backUp(fork.agents(), fork.copyNanos());
         long rejoinNanos = time.nowNanos() + fork.span().toNanos();
+        Partition apart = new Partition(fork.span(), fork.agents());
         forksApart++;
         Runnable rejoin = () -> when(() -> swarm.checked().allMatch(authority::isCurrent), () -> {
-            network.reconnect(fork.agents());
+            swarm.end(apart);
             forksApart--;
         });
         Runnable split = () -> {
-            network.cutOff(fork.agents());
+            swarm.begin(apart);
             each(fork.agents(), restore.andThen(DecidingAgent::fork).andThen(DecidingAgent::endCrash));
             time.after(Math.max(0, rejoinNanos - time.nowNanos()), rejoin);
         };
@@ -106,8 +105,11 @@ final class DecisionsFaultInjector {
 
     /** Schedules a backup. Returns an action that kills an agent and restores its disk from that backup. */
     private Consumer<DecidingAgent> backUp(List<Integer> agents, long copyNanos) {
-        Map<Integer, SimulatedDisk> copies = new HashMap<>();
-        time.after(copyNanos, () -> each(agents, agent -> copies.put(agent.index(), agent.backUp())));
+        Map<Integer, DecidingAgent.Disk> copies = new HashMap<>();
+        time.after(copyNanos, () -> {
+            Backup kernel = swarm.engine().backUp();
+            each(agents, agent -> copies.put(agent.index(), agent.backUp(kernel)));
+        });
         return agent -> {
             agent.crash();
             agent.restore(Objects.requireNonNull(copies.get(agent.index()), "the copy is taken first"));

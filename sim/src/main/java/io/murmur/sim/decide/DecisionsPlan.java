@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters the number of initial voters, indexed from 0
  * @param observers the number of agents without a vote, indexed after the voters
  * @param tree the settings of the tree of groups; null for a flat swarm
+ * @param nat the fraction of the agents, after the first three, that are each behind a router
  * @param troubles the kinds from which each seed draws further questions and faults
  * @param countersign null unless the run ends with post-quantum certificates
  */
@@ -24,6 +25,7 @@ public record DecisionsPlan(
         int observers,
         DecisionSettings settings,
         @Nullable HierarchySettings tree,
+        double nat,
         List<QuestionBatch> questions,
         List<DecisionsFault> faults,
         Set<TroubleKind> troubles,
@@ -52,7 +54,7 @@ public record DecisionsPlan(
     /** Returns a plan in which the seed determines all questions and faults. */
     public static DecisionsPlan of(int voters, Set<TroubleKind> troubles) {
         return new DecisionsPlan(
-                voters, observersForTroubles(voters), SHORT_MEMORY, null, List.of(), List.of(), troubles, null, 1);
+                voters, observersForTroubles(voters), SHORT_MEMORY, null, 0, List.of(), List.of(), troubles, null, 1);
     }
 
     /** Returns enough observers to replace a quorum of the voters, and one that never votes. */
@@ -71,7 +73,8 @@ public record DecisionsPlan(
 
     /** Returns a copy with another seed. */
     public DecisionsPlan withSeed(long other) {
-        return new DecisionsPlan(voters, observers, settings, tree, questions, faults, troubles, countersign, other);
+        return new DecisionsPlan(
+                voters, observers, settings, tree, nat, questions, faults, troubles, countersign, other);
     }
 
     /** Returns the total number of agents. */
@@ -86,7 +89,7 @@ public record DecisionsPlan(
         List<DecisionsFault> allFaults =
                 Stream.concat(faults.stream(), drawnFaults.stream()).toList();
         return new DecisionsPlan(
-                voters, observers, settings, tree, allQuestions, allFaults, Set.of(), countersign, seed);
+                voters, observers, settings, tree, nat, allQuestions, allFaults, Set.of(), countersign, seed);
     }
 
     /** Returns when the last fault ends and the last question is due. */

@@ -8,6 +8,7 @@ import io.murmur.voting.proof.Certificate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,27 +59,36 @@ public final class DecisionsRun {
     public static DecisionsResult of(DecisionsPlan plan) {
         long wallNanos = System.nanoTime();
         DecisionsRun run = new DecisionsRun(plan);
-        List<String> violations;
+        try (DecisionsSwarm _ = run.swarm) {
+            return run.result(run.violations(), System.nanoTime() - wallNanos);
+        }
+    }
+
+    /** Plays the run. An exception is reported with its seed, like any other violation. */
+    private List<String> violations() {
         try {
-            violations = run.play();
-        } catch (RuntimeException bug) { // reported with its seed, like any other violation
-            violations = List.of("an agent fails with " + bug + " at "
+            return play();
+        } catch (RuntimeException thrown) {
+            Throwable bug = Objects.requireNonNullElse(thrown.getCause(), thrown); // the engine wraps an agent's
+            if (bug instanceof Error error) {
+                throw error;
+            }
+            return List.of("an agent fails with " + bug + " at "
                     + Stream.of(bug.getStackTrace()).limit(3).toList());
         }
-        return run.result(violations, System.nanoTime() - wallNanos);
     }
 
     private List<String> play() {
         swarm.agents().forEach(DecidingAgent::start);
         time.after(plan.tree() == null ? 0 : TREE_NANOS, this::found);
-        time.run(() -> startNanos > 0, TREE_NANOS + GRACE_NANOS);
+        swarm.run(() -> startNanos > 0, TREE_NANOS + GRACE_NANOS);
         if (startNanos == 0) {
             return List.of("not all agents learn the first voters");
         }
         plan.faults().forEach(injector::schedule);
         plan.questions().forEach(workload::schedule);
         time.after(plan.calmNanos() + 1, () -> time.retry(POLL_NANOS, this::settle));
-        time.run(() -> isSettled || !oneResult.violations().isEmpty(), startNanos + plan.calmNanos() + GRACE_NANOS);
+        swarm.run(() -> isSettled || !oneResult.violations().isEmpty(), startNanos + plan.calmNanos() + GRACE_NANOS);
         List<String> found = isSettled || !oneResult.violations().isEmpty() ? oneResult.violations() : unsettled();
         return Stream.of(found, workload.violations(), new WeightChecker(swarm).violations(), countersign())
                 .flatMap(List::stream)
@@ -160,7 +170,7 @@ public final class DecisionsRun {
                 new WeightChecker(swarm).shares(),
                 rounds,
                 (time.nowNanos() - startNanos) / (double) SECOND,
-                swarm.datagrams() / (double) plan.agents(),
+                swarm.engine().counters().sent() / (double) plan.agents(),
                 violations,
                 wallNanos / (double) SECOND);
     }

@@ -1,133 +1,176 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agent.AgentFactory;
-import io.murmur.hierarchical.tree.model.KnownTree;
-import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.agent.Identity;
+import io.murmur.config.Records;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.Extension;
-import io.murmur.protocol.host.MutableContext;
-import io.murmur.protocol.host.Toolkit;
-import io.murmur.protocol.host.Transitions;
-import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.random.SplitMix64;
-import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.roster.Status;
-import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.decide.DecisionsFault.Load;
+import io.murmur.sim.decide.DecisionsFault.Loss;
+import io.murmur.sim.decide.DecisionsFault.Partition;
+import io.murmur.sim.engine.JobPlan;
+import io.murmur.sim.engine.MachinePlan;
+import io.murmur.sim.engine.Plan;
+import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.facts.FactPlan;
+import io.murmur.sim.network.Cut;
+import io.murmur.sim.network.Latency;
+import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.network.Obstacles;
+import io.murmur.sim.network.Regions;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.Decisions;
 import io.murmur.voting.chain.DecisionEvent;
-import io.murmur.voting.chain.VoterDirectory;
-import java.util.HashMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Whole agents on one thread, wired as in the sidecar: membership, gossip and {@link Decisions}. Entries are unsigned.
+ * Whole agents with the production {@link Decisions}, on the engine in continuous time and on one thread. Faults and
+ * applications act from a {@link Timeline}, between the engine's steps.
  */
-final class DecisionsSwarm {
-    static final int AUTHORITY = -1;
-
-    private static final long START_NANOS = 1_800_000_000L * Timeline.SECOND;
-    private static final long FIRST_ADDRESS = 0xFFFF_0A00_0000L;
-    private static final int PORT = 7946;
-    private static final int SEEDS_MAX = 16;
+final class DecisionsSwarm implements AutoCloseable {
+    private static final long FASTEST_NANOS = Timeline.MILLI / 4;
+    private static final long SLOWEST_NANOS = 3 * Timeline.MILLI;
+    private static final MachinePlan SINGLE_CORES = Records.copy(MachinePlan.NONE, Map.of("agents", 1, "cores", 1));
 
     private final DecisionsPlan plan;
     private final BiConsumer<DecidingAgent, DecisionEvent.Decided> onResult;
     private final Timeline time = new Timeline();
     private final Hasher hasher = new Hasher();
     private final IdealSignatures signatures = new IdealSignatures(hasher);
-    private final Toolkit tools = new Toolkit(hasher, this::decode, Transitions.COMPUTED, _ -> true);
-    private final Map<Bytes, Entry> decoded = new HashMap<>();
-    private final AgentFactory factory;
-    private final Settings settings;
-    private final DecisionsNetwork network;
     private final List<DecidingAgent> agents;
-    private long datagrams;
+    private final Swarm engine;
+
+    /** The partitions, losses and loads in force. */
+    private final List<DecisionsFault> active = new ArrayList<>();
+
+    /** Results wait here until their agent's input is over, since an observer must not call back into it. */
+    private final Queue<Runnable> reports = new ArrayDeque<>();
 
     /** {@code onResult} is called for each result that any agent learns. */
     DecisionsSwarm(DecisionsPlan plan, BiConsumer<DecidingAgent, DecisionEvent.Decided> onResult) {
         this.plan = plan;
         this.onResult = onResult;
-        Settings lan = Settings.lan();
-        this.factory = AgentFactory.of(lan.with(lan.gossip().withConvergenceSamples(0)), plan.tree());
-        this.settings = factory.settings();
-        this.network = new DecisionsNetwork(plan.seed());
         this.agents = IntStream.range(0, plan.agents())
-                .mapToObj(index -> new DecidingAgent(index, this, new SimulatedDisk(State.empty(settings.limits()))))
+                .mapToObj(index -> new DecidingAgent(index, this))
                 .toList();
+        this.engine = new Swarm(enginePlan(), this::decisions, (_, _) -> (index, _, event) -> observe(index, event));
+        engine.enableTimestamps();
+        engine.conditions(conditions(active));
     }
 
-    /** Agents share equal entries, so that each one is hashed once. */
-    private @Nullable Entry decode(byte[] bytes, int offset, int length) {
-        return decoded.computeIfAbsent(
-                Bytes.copyOf(bytes, offset, length),
-                _ -> Entry.decode(bytes, offset, length, hasher, settings.limits())
-                                instanceof Entry.Decoding.Decoded(Entry entry)
-                        ? entry
-                        : null);
+    private Plan enginePlan() {
+        Settings lan = Settings.lan();
+        boolean hasLoad = plan.faults().stream().anyMatch(Load.class::isInstance);
+        return new Plan(
+                0,
+                plan.agents(),
+                lan.with(lan.gossip().withConvergenceSamples(0)),
+                plan.tree(),
+                TimingKind.NETWORK,
+                plan.seed(),
+                1,
+                plan.agents(),
+                conditions(plan.faults()), // the engine delays no datagram by much more than its first network does
+                Plan.Start.FORMED,
+                FactPlan.NONE,
+                0,
+                hasLoad ? SINGLE_CORES : MachinePlan.NONE,
+                JobPlan.NONE,
+                List.of(),
+                null,
+                null);
     }
 
-    /** Creates the agent that a machine starts from its disk. */
-    Agent newAgent(DecidingAgent host, SimulatedDisk disk, int starts) {
-        int index = host.index();
-        Bytes key = IdealSignatures.key(index);
-        long id = VoterDirectory.identity(key, hasher).prefix();
-        Member self = new Member(id, address(index), disk.nextIncarnation(), Status.ALIVE, name(host));
-        Identity identity =
-                new Identity(self, _ -> new byte[0], SplitMix64.mix(plan.seed(), index, starts), disk.lastVersion());
-        State home = State.empty(settings.limits());
-        Extension.Factory extension = local -> extension(local, index, disk);
-        return new Agent(identity, settings, host, tools, Roster.of(List.of(self)), disk.state(), home, extension);
+    /** Returns the network under some faults. Without any, it delivers every datagram within a few milliseconds. */
+    private NetworkConditions conditions(List<DecisionsFault> faults) {
+        double delivered = 1;
+        long slowestNanos = SLOWEST_NANOS;
+        List<Cut> cuts = new ArrayList<>();
+        for (DecisionsFault fault : faults) {
+            if (fault instanceof Loss loss) {
+                delivered *= 1 - loss.share();
+                slowestNanos = Math.max(slowestNanos, loss.latencyNanos());
+            } else if (fault instanceof Partition partition) {
+                cuts.add(new Cut.Around(partition.agents()));
+            }
+        }
+        Latency latency = new Latency.Uniform(FASTEST_NANOS, slowestNanos);
+        Obstacles nat = new Obstacles(plan.nat(), 0, 0, Obstacles.NONE.expiryMillis(), 0, 0);
+        return new NetworkConditions(plan.seed(), 1 - delivered, 0, 0, latency, Regions.one(latency), cuts, nat, 0);
     }
 
-    private Extension extension(MutableContext local, int index, SimulatedDisk disk) {
-        Decisions decisions = new Decisions(
-                local, plan.settings(), signatures.of(index), signatures::verify, IdealSignatures.key(AUTHORITY), disk);
+    private Decisions decisions(AgentContext local, int index) {
+        Bytes authority = IdealSignatures.key(IdealSignatures.AUTHORITY);
+        RecordStore records = agents.get(index).records();
+        Decisions decisions =
+                new Decisions(local, plan.settings(), signatures.of(index), signatures::verify, authority, records);
         CountersignPlan countersign = plan.countersign();
         if (countersign != null && !countersign.silent().contains(index)) {
             decisions.countersigningWith(
                     signatures.countersigner(index, countersign.forging().contains(index)));
         }
-        return factory.extension(local, KnownTree.NONE, disk.elections(), ValueInterner.NONE, decisions);
+        return decisions;
     }
 
-    private static Address address(int index) {
-        return new Address(0, FIRST_ADDRESS + index, PORT);
-    }
-
-    List<Address> seeds(int of) {
-        return IntStream.range(0, Math.min(SEEDS_MAX, agents.size()))
-                .filter(index -> index != of)
-                .mapToObj(DecisionsSwarm::address)
-                .toList();
-    }
-
-    void send(DecidingAgent sender, Address to, byte[] datagram) {
-        datagrams++;
-        DecidingAgent receiver = agents.get((int) (to.low() - FIRST_ADDRESS));
-        long latencyNanos = network.latencyNanos(sender.index(), receiver.index());
-        if (latencyNanos != DecisionsNetwork.LOST) {
-            Address from = address(sender.index());
-            long sentMillis = sender.wallMillis();
-            time.after(
-                    latencyNanos,
-                    () -> receiver.input(
-                            agent -> agent.receive(nowNanos(), from, sentMillis, datagram, 0, datagram.length)));
+    private void observe(int index, Event event) {
+        DecidingAgent agent = agents.get(index);
+        agent.observe(event);
+        if (event instanceof DecisionEvent.Decided result) {
+            reports.add(() -> onResult.accept(agent, result));
         }
     }
 
-    void report(DecidingAgent agent, DecisionEvent.Decided result) {
-        onResult.accept(agent, result);
+    /** Reports the results that agents have learned. Must follow every input, before a fault can stop the agent. */
+    void report() {
+        while (!reports.isEmpty()) {
+            reports.remove().run();
+        }
+    }
+
+    /** Runs the agents and the timeline until a condition is true or the end time is reached. */
+    void run(BooleanSupplier isDone, long endNanos) {
+        while (!isDone.getAsBoolean() && time.nowNanos() < endNanos) {
+            engine.step();
+            report();
+            time.run(isDone, Math.min(endNanos, nowNanos() - Swarm.EPOCH_NANOS));
+        }
+    }
+
+    /** Puts a partition, loss or load in force. */
+    void begin(DecisionsFault fault) {
+        active.add(fault);
+        onChanged(fault);
+    }
+
+    void end(DecisionsFault fault) {
+        active.remove(fault);
+        onChanged(fault);
+    }
+
+    private void onChanged(DecisionsFault fault) {
+        if (fault instanceof Load load) {
+            load.agents().forEach(index -> engine.takeCores(index, heaviestLoad(index)));
+        } else {
+            engine.conditions(conditions(active));
+        }
+    }
+
+    private double heaviestLoad(int index) {
+        return active.stream()
+                .mapToDouble(fault -> fault instanceof Load load && load.agents().contains(index) ? load.share() : 0)
+                .max()
+                .orElse(0);
     }
 
     List<DecidingAgent> agents() {
@@ -145,15 +188,15 @@ final class DecisionsSwarm {
 
     /** Returns the true time, in nanoseconds since 1970. */
     long nowNanos() {
-        return START_NANOS + time.nowNanos();
+        return engine.nowNanos();
     }
 
     Timeline time() {
         return time;
     }
 
-    DecisionsNetwork network() {
-        return network;
+    Swarm engine() {
+        return engine;
     }
 
     Hasher hasher() {
@@ -164,7 +207,8 @@ final class DecisionsSwarm {
         return signatures;
     }
 
-    long datagrams() {
-        return datagrams;
+    @Override
+    public void close() {
+        engine.close();
     }
 }

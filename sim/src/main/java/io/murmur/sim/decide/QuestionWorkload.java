@@ -5,6 +5,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.decide.QuestionBatch.Answers;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.Decisions;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.chain.VoteOutcome;

@@ -3,6 +3,7 @@ package io.murmur.sim.decide;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.chain.SupportSurvey;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.Nominee;
@@ -64,7 +65,7 @@ final class SimulatedAuthority {
                 Epoch.named(before, swarm.nowNanos() / Timeline.MILLI, seed, rule, factors, nominees, swarm.hasher());
         last = next;
         Bytes signature =
-                swarm.signatures().of(DecisionsSwarm.AUTHORITY).sign(SignedEpoch.subject(next, swarm.hasher()));
+                swarm.signatures().of(IdealSignatures.AUTHORITY).sign(SignedEpoch.subject(next, swarm.hasher()));
         SignedEpoch signedEpoch = new SignedEpoch(next, signature);
         swarm.time().retry(Timeline.SECOND, () -> {
             boolean hasStarted = swarm.checked().anyMatch(agent -> naming(agent) >= next.naming());

@@ -1,6 +1,7 @@
 package io.murmur.sim.decide;
 
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.agreement.Agreement;
 import io.murmur.voting.agreement.AgreementHost;
 import io.murmur.voting.agreement.AgreementSettings;

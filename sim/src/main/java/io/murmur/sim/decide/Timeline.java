@@ -39,13 +39,13 @@ final class Timeline {
     /** Runs events until a condition is true or the end time is reached. */
     void run(BooleanSupplier isDone, long endNanos) {
         while (!isDone.getAsBoolean()) {
-            Event next = events.poll();
+            Event next = events.peek();
             if (next == null || next.nanos() > endNanos) {
                 nowNanos = endNanos;
                 return;
             }
             nowNanos = next.nanos();
-            next.action().run();
+            events.remove().action().run();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.sim.decide;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.agreement.Block;
 import io.murmur.voting.agreement.QuestionResult;
 import io.murmur.voting.agreement.VoterReport;

@@ -101,6 +101,7 @@ public record VotingPlan(
                 0,
                 DecisionSettings.LOCAL,
                 null,
+                0,
                 List.of(QuestionBatch.accepted(0, 0, 0)),
                 faults,
                 Set.of(),

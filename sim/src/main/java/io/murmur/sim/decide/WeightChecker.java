@@ -1,5 +1,6 @@
 package io.murmur.sim.decide;
 
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.EpochVoter;

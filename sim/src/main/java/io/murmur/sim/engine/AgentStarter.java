@@ -22,9 +22,9 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.sync.History;
 import io.murmur.sim.facts.FactEntries;
 import io.murmur.sim.facts.FactEntries.Fact;
-import io.murmur.sim.program.Voters;
 import io.murmur.sim.snapshot.ObjectGraph;
 import io.murmur.sim.store.InMemoryElectionStore;
+import io.murmur.sim.voting.Voting;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class AgentStarter {
     private final IdealSigner seals;
     private final State empty;
     /** Null unless the agents vote. */
-    private final @Nullable Voters voters;
+    private final @Nullable Voting voting;
     /** The state of a new agent: empty, or with the founding epoch. */
     private final State initial;
 
@@ -68,7 +68,7 @@ final class AgentStarter {
         }
     }
 
-    AgentStarter(Environment environment) {
+    AgentStarter(Environment environment, @Nullable Voting voting) {
         this.environment = environment;
         this.plan = environment.plan;
         this.factory = plan.factory();
@@ -76,11 +76,11 @@ final class AgentStarter {
         this.seals = environment.seals;
         this.disks = environment.disks;
         this.empty = State.empty(plan.settings().limits());
-        this.voters = plan.voters();
-        this.initial = voters == null
+        this.voting = voting;
+        List<Entry> founding = voting == null ? List.of() : voting.founding(plan.seed(), FACTS_VERSION);
+        this.initial = founding.isEmpty()
                 ? empty
-                : empty.apply(List.of(sealed(voters.founding(plan.seed(), FACTS_VERSION))))
-                        .without(List.of());
+                : empty.apply(founding.stream().map(this::sealed).toList()).without(List.of());
     }
 
     private Entry sealed(Entry entry) {
@@ -282,6 +282,6 @@ final class AgentStarter {
 
     private Extension.Factory extension(int index, KnownTree known, ElectionStore store) {
         return local -> factory.extension(
-                local, known, store, interner, voters == null ? null : voters.decisions(local, index));
+                local, known, store, interner, voting == null ? null : voting.decisions(local, index));
     }
 }

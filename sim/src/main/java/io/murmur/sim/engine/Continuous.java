@@ -65,7 +65,15 @@ final class Continuous implements Timing {
 
     @Override
     public void advance() {
-        long until = startNanos + (rounds() + 1) * intervalNanos;
+        advanceTo(startNanos + (rounds() + 1) * intervalNanos);
+    }
+
+    @Override
+    public void step() {
+        advanceTo(nowNanos() + stepNanos);
+    }
+
+    private void advanceTo(long until) {
         WorkerPool pool = Objects.requireNonNull(workers);
         Predicate<Shard> isBusy = this::isBusy;
         for (int slot = (int) (step % slots); nowNanos() < until; slot = slot + 1 < slots ? slot + 1 : 0) {

@@ -8,7 +8,7 @@ import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.PairKeys;
 import io.murmur.sim.program.SwarmPrograms;
-import io.murmur.sim.program.Voters;
+import io.murmur.sim.voting.Voting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -179,9 +179,9 @@ public record Plan(
         return new PairKeys(seed, first, count, agents, groups, pairsMax);
     }
 
-    /** Returns the voter set, or null if the agents do not vote. */
+    /** Returns the voters of the programs, or null if there are none. */
     @Nullable
-    Voters voters() {
+    Voting voting() {
         return programs == null ? null : programs.voters();
     }
 

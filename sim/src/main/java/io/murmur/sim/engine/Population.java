@@ -2,13 +2,14 @@ package io.murmur.sim.engine;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sim.network.Regions;
-import io.murmur.sim.program.Voters;
+import io.murmur.sim.voting.IdealSignatures;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -89,7 +90,9 @@ public final class Population {
         if (!voting) {
             return index -> id(seed, index);
         }
-        long[] ids = Voters.ids(capacity);
+        Hasher hasher = new Hasher();
+        long[] ids = new long[capacity];
+        Arrays.setAll(ids, index -> IdealSignatures.identity(index, hasher).prefix());
         return index -> index >= 0 && index < capacity ? ids[index] : id(seed, index);
     }
 

@@ -21,6 +21,7 @@ import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
+import io.murmur.sim.voting.Voting;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -32,7 +33,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated swarm: its agents, and the commands and faults that can be applied to them between intervals. Not
+ * A simulated swarm: its agents, and the commands and faults that can be applied to them between steps. Not
  * thread-safe. The agents run on the swarm's own worker pool.
  */
 public final class Swarm implements AutoCloseable {
@@ -59,13 +60,13 @@ public final class Swarm implements AutoCloseable {
     private long startRound;
 
     /** Creates a swarm without agents. */
-    private Swarm(EventSink.Factory sinks, Plan plan) {
+    private Swarm(EventSink.Factory sinks, Plan plan, @Nullable Voting voting) {
         this.plan = plan;
         conditions = plan.conditions();
         population = new Population(
                 plan.seed(),
                 plan.conditions().regions(),
-                Population.ids(plan.seed(), plan.capacity(), plan.voters() != null),
+                Population.ids(plan.seed(), plan.capacity(), voting != null),
                 conditions.obstacles().isSet());
         if (plan.jobs().isSet() && !plan.jobs().apart()) {
             population.scatter(plan.capacity());
@@ -83,18 +84,23 @@ public final class Swarm implements AutoCloseable {
             shards[i] = new Shard(environment, i, sink, workers.caller());
         }
         timing.attach(workers);
-        starter = new AgentStarter(environment);
+        starter = new AgentStarter(environment, voting);
     }
 
     /** Creates a swarm and starts its initial agents. */
     public Swarm(Plan plan, EventSink.Factory sinks) {
-        this(sinks, plan);
+        this(plan, plan.voting(), sinks);
+    }
+
+    /** Creates a swarm whose agents vote, whether or not they run programs. */
+    public Swarm(Plan plan, @Nullable Voting voting, EventSink.Factory sinks) {
+        this(sinks, plan, voting);
         populate();
     }
 
     /** Restores a swarm saved by {@link #write}. The plan must have the same capacity, timing, seed and shard size. */
     public Swarm(Plan plan, EventSink.Factory sinks, ObjectGraph graph, Input from) {
-        this(sinks, plan);
+        this(sinks, plan, plan.voting());
         snapshot().read(graph, from);
     }
 
@@ -450,6 +456,11 @@ public final class Swarm implements AutoCloseable {
      * @param kept whether it also retains its entries, large values, members, group and election state
      */
     public void start(int index, List<Integer> seeds, boolean kept) {
+        start(index, seeds, kept, isJob(index) ? plan.jobs().clockSeconds() * 1_000_000_000L : 0);
+    }
+
+    /** Starts an agent as {@link #start(int, List, boolean)} does, with a wall clock that is ahead from the start. */
+    public void start(int index, List<Integer> seeds, boolean kept, long wrongNanos) {
         Shard shard = shardOf(index);
         Agent before = shard.agent(localIndex(index));
         Disks.Saved disk = before == null ? null : starter.disk(index, before, kept);
@@ -458,7 +469,6 @@ public final class Swarm implements AutoCloseable {
         if (!kept) {
             shard.contents().clear(index);
         }
-        long wrongNanos = isJob(index) ? plan.jobs().clockSeconds() * 1_000_000_000L : 0;
         if (environment.clocks.areEnabled()) {
             environment.clocks.set(index, wrongNanos);
         }
@@ -505,6 +515,11 @@ public final class Swarm implements AutoCloseable {
             IntStream.range(0, capacity()).forEach(this::save);
         }
         timing.advance();
+    }
+
+    /** Advances simulated time by the shortest step of its timing. Unlike {@link #advance}, it saves no disk. */
+    public void step() {
+        timing.step();
     }
 
     public NetworkConditions conditions() {

@@ -33,6 +33,11 @@ interface Timing {
     /** Advances simulated time by one gossip interval. */
     void advance();
 
+    /** Advances simulated time to the next point at which commands can run. */
+    default void step() {
+        advance();
+    }
+
     /** Returns this model's state between intervals, for a checkpoint. */
     long[] snapshot();
 

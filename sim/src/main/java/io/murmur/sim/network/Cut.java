@@ -1,6 +1,7 @@
 package io.murmur.sim.network;
 
 import io.murmur.protocol.random.SplitMix64;
+import java.util.List;
 
 /**
  * A network partition into a near and a far side. Datagrams from the near side to the far side are dropped, and so are
@@ -42,6 +43,19 @@ public sealed interface Cut {
         @Override
         public boolean oneWay() {
             return random.oneWay();
+        }
+    }
+
+    /** A partition that isolates some agents. */
+    record Around(List<Integer> agents) implements Cut {
+        @Override
+        public boolean near(int agent) {
+            return agents.contains(agent);
+        }
+
+        @Override
+        public boolean oneWay() {
+            return false;
         }
     }
 

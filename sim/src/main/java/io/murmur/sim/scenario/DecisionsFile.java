@@ -19,6 +19,7 @@ record DecisionsFile(
         @Key(max = 1_000) int observers,
         @Key(oneOrMore = true) List<String> troubles,
         @Key(min = 8, max = 128) Optional<Integer> groupMax,
+        @Key double nat,
         @Key(min = 1) Optional<Integer> blocksKept,
         @Key(min = 1) Optional<Integer> resultsKept,
         @Key List<Questions> questions,
@@ -54,7 +55,16 @@ record DecisionsFile(
             @Key(oneOrMore = true) List<String> forge) {}
 
     /** An item under {@code faults}. */
-    @Kinds({Crash.class, Restore.class, Partition.class, Loss.class, Clock.class, Replace.class, Fork.class})
+    @Kinds({
+        Crash.class,
+        Restore.class,
+        Partition.class,
+        Loss.class,
+        Load.class,
+        Clock.class,
+        Replace.class,
+        Fork.class
+    })
     sealed interface Item {}
 
     @Kind(name = "crash")
@@ -73,6 +83,18 @@ record DecisionsFile(
     @Kind(name = "loss")
     record Loss(@Time long from, @Time Optional<Long> to, @Key double share, @Key(unit = DURATION, max = 60) long latency)
             implements Item {}
+
+    @Kind(name = "load")
+    record Load(
+            @Time long from,
+            @Time Optional<Long> to,
+            @Agents List<String> agents,
+            @Key(byDefault = "0.5") double share)
+            implements Item {
+        Load {
+            KeyBinder.require(share < 1, "a share below 1");
+        }
+    }
 
     @Kind(name = "clock")
     record Clock(@Time long from, @Time Optional<Long> to, @Agents List<String> agents, @Time long ahead, @Time long behind)

@@ -37,11 +37,14 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
             "former-voters",
             "clocks-ahead",
             "weight-factors",
+            "behind-nat",
+            "overload",
             "post-quantum",
             "flood",
             "forgotten-result");
 
-    private static final List<String> OWN_KEYS = List.of("questions", "faults", "troubles", "observers", "countersign");
+    private static final List<String> OWN_KEYS =
+            List.of("questions", "faults", "troubles", "observers", "countersign", "nat");
     private static final long UNTIL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final @Nullable Integer agents;
@@ -90,6 +93,7 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
                 file.groupMax()
                         .map(groupMax -> Records.copy(Tuning.NONE, Map.of("groupMax", groupMax)).hierarchy())
                         .orElse(null),
+                file.nat(),
                 file.questions().stream().flatMap(this::questions).toList(),
                 faults,
                 troubles,
@@ -181,6 +185,8 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
                 new DecisionsFault.Partition(new TimeSpan(from, to), indices(hit));
             case DecisionsFile.Loss(long from, var to, double share, long latency) ->
                 new DecisionsFault.Loss(span(from, to), share, latency);
+            case DecisionsFile.Load(long from, var to, var hit, double share) ->
+                new DecisionsFault.Load(span(from, to), indices(hit), share);
             case DecisionsFile.Clock(long from, var to, var hit, long ahead, long behind) ->
                 new DecisionsFault.Clock(span(from, to), indices(hit), ahead - behind);
             case DecisionsFile.Replace(long at, var hit, var factors) ->

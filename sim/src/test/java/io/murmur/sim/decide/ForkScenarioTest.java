@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.voting.IdealSignatures;
 import io.murmur.voting.agreement.Agreement;
 import io.murmur.voting.agreement.AgreementSettings;
 import io.murmur.voting.agreement.Block;

@@ -114,6 +114,23 @@ class DecisionsScenariosScenarioTest {
                 (voter, percent) -> assertTrue(voter.equals("v6") ? percent < 10 : percent > 13, weights::toString));
     }
 
+    @Test
+    void votersBehindNatNeedARelay() {
+        String withoutRelays =
+                "{agents: 10, nat: %d, questions: [{at: 1s}], faults: [{kind: crash, agents: [v0, v1, v2]}]}";
+        assertEquals(List.of(), run(withoutRelays.formatted(0)).violations());
+        assertEquals(0, run(withoutRelays.formatted(1)).results());
+    }
+
+    @Test
+    void overloadedVotersDecideLater() {
+        String loaded = "faults: [{kind: load, agents: voters, share: %s}]";
+        DecisionsResult fast = run(loaded.formatted("0"));
+        DecisionsResult slow = run(loaded.formatted("0.995"));
+        assertEquals(List.of(), slow.violations());
+        assertTrue(slow.seconds() > fast.seconds(), () -> slow.seconds() + " s against " + fast.seconds());
+    }
+
     /** No protocol survives this, so it shows that the checker detects a second result. */
     @Test
     void aSecondResultIsFoundIfAllAgentsLoseTheFirst() {
@@ -130,6 +147,7 @@ class DecisionsScenariosScenarioTest {
             faults: [{kind: crash}]                                          | expected agents
             faults: [{kind: partition, agents: v0}]                          | expected to
             faults: [{kind: restore, agents: v0, copy: 2s, from: 1s, to: 3s}] | no later than from
+            faults: [{kind: load, agents: v0, share: 1}]                     | a share below 1
             faults: [{kind: fork, agents: v0, from: 1s, to: 3s}]             | needs an earlier replace
             {troubles: all, observers: 1}                                    | need 4 observers
             {troubles: all, blocksKept: 2}                                   | at least 5 blocks

@@ -1,4 +1,4 @@
-package io.murmur.sim.decide;
+package io.murmur.sim.voting;
 
 import static io.murmur.protocol.identity.SignatureCheck.SIGNATURE_BYTES;
 
@@ -9,6 +9,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.agreement.Signed;
+import io.murmur.voting.chain.VoterDirectory;
 import io.murmur.voting.countersign.Countersignature;
 import io.murmur.voting.countersign.Countersigner;
 import io.murmur.voting.epoch.Epoch;
@@ -21,6 +22,9 @@ import java.util.Arrays;
  */
 public final class IdealSignatures {
 
+    /** The index whose key is the authority's. */
+    public static final int AUTHORITY = -1;
+
     private final Hasher hasher;
 
     public IdealSignatures(Hasher hasher) {
@@ -32,6 +36,11 @@ public final class IdealSignatures {
         return Bytes.of(ByteBuffer.allocate(SignatureCheck.PUBLIC_KEY_BYTES)
                 .putInt(voter)
                 .array());
+    }
+
+    /** Returns the hash of an agent's public key. Voting requires that the agent's id is its prefix. */
+    public static Hash identity(int agent, Hasher hasher) {
+        return VoterDirectory.identity(key(agent), hasher);
     }
 
     /** Returns an agent's signer. */
@@ -51,12 +60,12 @@ public final class IdealSignatures {
     }
 
     /** Returns the post-quantum key that goes with a public key. It has the length of a real one. */
-    static Bytes postQuantumKey(Bytes key) {
+    public static Bytes postQuantumKey(Bytes key) {
         return Bytes.of(Arrays.copyOf(key.toArray(), Countersignature.KEY_BYTES));
     }
 
     /** Returns an agent's post-quantum key. One that forges signs another subject. */
-    Countersigner countersigner(int agent, boolean forges) {
+    public Countersigner countersigner(int agent, boolean forges) {
         Bytes key = postQuantumKey(key(agent));
         return new Countersigner() {
             @Override
@@ -82,17 +91,17 @@ public final class IdealSignatures {
         return Bytes.of(Arrays.copyOf(signature, Countersignature.SIGNATURE_BYTES));
     }
 
-    Bytes sign(Signed message, Epoch epoch) {
+    public Bytes sign(Signed message, Epoch epoch) {
         return sign(message, epoch, message.voter());
     }
 
     /** Signs with the given signer's key, regardless of the voter that the message names. */
-    Bytes sign(Signed message, Epoch epoch, int signer) {
+    public Bytes sign(Signed message, Epoch epoch, int signer) {
         return sign(key(signer), message.subject(epoch.hash(), hasher));
     }
 
     /** Returns whether the voter that a message names signed it. */
-    boolean isAuthentic(Signed message, Epoch epoch) {
+    public boolean isAuthentic(Signed message, Epoch epoch) {
         return message.signature().equals(sign(message, epoch));
     }
 
