@@ -3,20 +3,16 @@ package io.murmur.sim.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.murmur.protocol.state.Origin;
 import io.murmur.sim.engine.TimingKind;
-import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.FaultSummary;
-import io.murmur.sim.run.Growth;
 import io.murmur.sim.run.Incident;
 import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.scenario.Scenario;
-import io.murmur.sim.signal.Metric;
-import io.murmur.sim.signal.SpanStatistics;
-import io.murmur.sim.signal.TracingResult;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes results as JSON: an object for one run, or an object with a {@code runs} array and summary statistics. */
 public final class JsonResults {
-    private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper MAPPER = JsonMapper.builder()
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+            .build();
     private static final String SEED = "seed";
     private static final String RUN_HASH = "runHash";
     private static final String RUNS = "runs";
@@ -137,11 +136,7 @@ public final class JsonResults {
         node.put("loss", result.loss());
         node.put(SEED, result.options().seed());
         node.put("threads", result.options().threads());
-        ObjectNode rounds = node.putObject("rounds");
-        rounds.put("p50", result.rounds().p50());
-        rounds.put("p99", result.rounds().p99());
-        rounds.put("p9999", result.rounds().p9999());
-        rounds.put("p100", result.rounds().p100());
+        node.set("rounds", MAPPER.valueToTree(result.rounds()));
         putTimes(result.nanos(), node.putObject("millis"));
         putUpdates(result, node.putObject("updates"));
         node.put("elapsedRounds", result.elapsedRounds());
@@ -159,40 +154,30 @@ public final class JsonResults {
         node.put("swarmSeconds", result.swarmSeconds());
         node.put("totalRounds", result.total().rounds());
         node.put("totalSwarmSeconds", result.total().swarmSeconds());
-        ObjectNode phases = node.putObject("phaseSeconds");
-        result.total().phaseSeconds().forEach((phase, seconds) -> phases.put(phase.word(), seconds));
+        node.set("phaseSeconds", MAPPER.valueToTree(result.total().phaseSeconds()));
         node.put(RUN_HASH, hash(result.runHash()));
-        Costs costs = result.costs();
-        if (costs != null) {
-            putCosts(costs, node);
-        }
-        Growth growth = result.growth();
-        if (growth != null) {
-            landmark(node.putObject("groupsFormed"), growth.groups());
-            landmark(node.putObject("treeFormed"), growth.tree());
-        }
+        putComponents(result.costs(), node);
+        putComponents(result.growth(), node);
         put(result.aftermath(), node);
-        if (!result.load().isEmpty()) {
-            node.set("load", MAPPER.valueToTree(result.load()));
-        }
-        if (result.availability() != null) {
-            node.set("availability", MAPPER.valueToTree(result.availability()));
-        }
+        putIfPresent("load", result.load().isEmpty() ? null : result.load(), node);
+        putIfPresent("availability", result.availability(), node);
         OperationTable.put(result.operations(), node);
         ProgramTable.put(result.program(), node);
-        node.set("tracing", object(result.tracing()));
+        node.set("tracing", MAPPER.valueToTree(result.tracing()));
         putVerdict(result, node);
         return node;
     }
 
-    private static void putCosts(Costs costs, ObjectNode node) {
-        node.put("roundsUntilQuiet", costs.roundsUntilQuiet());
-        node.put("datagramsPerAgentUntilQuiet", costs.datagramsPerAgentUntilQuiet());
-        node.put("payloadsPerAgentUntilQuiet", costs.payloadsPerAgentUntilQuiet());
-        node.put("datagramsPerAgentAndRoundMost", costs.datagramsMost());
-        node.put("payloadsPerAgentAndRoundMost", costs.payloadsMost());
-        node.put("bytesPerAgentAndRoundMost", costs.bytesMost());
-        node.put("datagramsThrottled", costs.throttled());
+    private static void putComponents(@Nullable Record part, ObjectNode node) {
+        if (part != null) {
+            node.setAll(MAPPER.<ObjectNode>valueToTree(part));
+        }
+    }
+
+    private static void putIfPresent(String name, @Nullable Object part, ObjectNode node) {
+        if (part != null) {
+            node.set(name, MAPPER.valueToTree(part));
+        }
     }
 
     private static void putVerdict(Result result, ObjectNode node) {
@@ -203,15 +188,9 @@ public final class JsonResults {
     }
 
     private static void put(FaultSummary aftermath, ObjectNode node) {
-        if (aftermath.cutOff() != null) {
-            node.set("cutOff", MAPPER.valueToTree(aftermath.cutOff()));
-        }
-        if (aftermath.flood() != null) {
-            node.set("flood", MAPPER.valueToTree(aftermath.flood()));
-        }
-        if (aftermath.jobs() != null) {
-            node.set("jobs", MAPPER.valueToTree(aftermath.jobs()));
-        }
+        putIfPresent("cutOff", aftermath.cutOff(), node);
+        putIfPresent("flood", aftermath.flood(), node);
+        putIfPresent("jobs", aftermath.jobs(), node);
         node.put("unrecovered", aftermath.unrecovered());
         node.put("summary", aftermath.summary());
         node.put("writesLost", aftermath.lost());
@@ -257,53 +236,6 @@ public final class JsonResults {
     /** Returns null for an event that never happened. */
     private static @Nullable Long known(long rounds) {
         return rounds < 0 ? null : rounds;
-    }
-
-    private static void landmark(ObjectNode node, Growth.Milestone landmark) {
-        node.put("roundsAfterLastJoin", landmark.rounds());
-        node.put("datagramsPerAgent", landmark.datagramsPerAgent());
-        node.put("cpuMicrosPerAgent", landmark.cpuMicrosPerAgent());
-        node.put("wallSeconds", landmark.wallSeconds());
-    }
-
-    private static ObjectNode object(TracingResult tracing) {
-        ObjectNode node = MAPPER.createObjectNode();
-        node.put("mode", tracing.mode().name().toLowerCase(Locale.ROOT));
-        node.put("operations", tracing.operations());
-        node.put("operationsWithoutSpan", tracing.operationsWithoutSpan());
-        node.put("spansCreated", tracing.spansCreated());
-        node.put("spansEnded", tracing.spansEnded());
-        node.put("spansExported", tracing.spansExported());
-        node.put("spansDropped", tracing.spansDropped());
-        node.put("spansAggregated", tracing.spansAggregated());
-        ArrayNode spans = node.putArray("spans");
-        for (SpanStatistics red : tracing.red()) {
-            ObjectNode span = spans.addObject();
-            span.put("name", red.name());
-            span.put("kind", red.kind().name().toLowerCase(Locale.ROOT));
-            span.put("count", red.count());
-            span.put("errors", red.errors());
-            span.put("p50Nanos", red.p50Nanos());
-            span.put("p99Nanos", red.p99Nanos());
-            span.put("maxNanos", red.maxNanos());
-        }
-        ArrayNode metrics = node.putArray("metrics");
-        tracing.metrics().forEach(metric -> put(metric, metrics.addObject()));
-        return node;
-    }
-
-    private static void put(Metric metric, ObjectNode node) {
-        node.put("name", metric.name());
-        node.put("unit", metric.unit());
-        node.set("attributes", MAPPER.valueToTree(metric.attributes()));
-        switch (metric) {
-            case Metric.Count count -> node.put("value", count.value());
-            case Metric.Distribution values -> {
-                node.put("count", values.count());
-                node.put("sum", values.sum());
-                node.put("max", values.greatest());
-            }
-        }
     }
 
     /** Returns a run hash as sixteen hexadecimal digits. */

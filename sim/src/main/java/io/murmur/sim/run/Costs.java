@@ -1,5 +1,8 @@
 package io.murmur.sim.run;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * The cost of disseminating updates along a tree.
  *
@@ -9,16 +12,16 @@ package io.murmur.sim.run;
  * @param payloadsPerAgentUntilQuiet entries received in those rounds
  * @param datagramsMost the peak number of datagrams that one agent sent in a round
  * @param payloadsMost the same for datagrams with entries
+ * @param bytesMost the peak number of bytes that one agent sent in a round, including packet headers
  * @param throttled datagrams withheld because an agent had reached its limit
  * @param fanout the multicast's fan-out
- * @param bytesMost the peak number of bytes that one agent sent in a round, including packet headers
  */
 public record Costs(
         long roundsUntilQuiet,
         double datagramsPerAgentUntilQuiet,
         double payloadsPerAgentUntilQuiet,
-        int datagramsMost,
-        int payloadsMost,
-        long throttled,
-        int fanout,
-        int bytesMost) {}
+        @JsonProperty("datagramsPerAgentAndRoundMost") int datagramsMost,
+        @JsonProperty("payloadsPerAgentAndRoundMost") int payloadsMost,
+        @JsonProperty("bytesPerAgentAndRoundMost") int bytesMost,
+        @JsonProperty("datagramsThrottled") long throttled,
+        @JsonIgnore int fanout) {}

@@ -545,9 +545,9 @@ public final class Simulation {
                 (quiet.figures().payloads() - before.payloads()) * perAgent,
                 counted.datagramsPeak(),
                 counted.payloadsPeak(),
+                counted.bytesPeak(),
                 swarm.counters().events(EventKind.THROTTLED),
-                Objects.requireNonNull(scenario.hierarchy()).spread().fanout(),
-                counted.bytesPeak());
+                Objects.requireNonNull(scenario.hierarchy()).spread().fanout());
     }
 
     private List<Violation> violations(List<Violation> missed) {

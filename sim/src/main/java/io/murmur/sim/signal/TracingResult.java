@@ -1,5 +1,7 @@
 package io.murmur.sim.signal;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,15 +24,15 @@ import java.util.List;
 public record TracingResult(
         TracingMode mode,
         long operations,
-        long counted,
+        @JsonIgnore long counted,
         long operationsWithoutSpan,
-        long operationsExempt,
+        @JsonIgnore long operationsExempt,
         long spansCreated,
         long spansEnded,
         long spansExported,
         long spansDropped,
         long spansAggregated,
-        List<SpanStatistics> red,
+        @JsonProperty("spans") List<SpanStatistics> red,
         List<Metric> metrics) {
     public TracingResult {
         red = List.copyOf(red);
