@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class DecisionsScenariosScenarioTest {
     private static final int CAMPAIGN_RUNS = Campaign.runs(10_000);
+    private static final int TIMINGS = 6;
 
     static List<String> ready() {
         return DecisionsScenarioReader.READY;
@@ -46,6 +47,18 @@ class DecisionsScenariosScenarioTest {
                 .toList();
         assertEquals(List.of(), failures, "replay: ./murmur sim decide --scenario " + name + " --seed ...");
         return results;
+    }
+
+    /** Repeats a seed's troubles with other latencies and losses, since only some of them expose a rare fault. */
+    private static void assertPassesWithOtherTimings(long seed) {
+        DecisionsPlan drawn =
+                assertAllPass("mixed-troubles", LongStream.of(seed)).getFirst().plan();
+        for (int timing = 1; timing <= TIMINGS; timing++) {
+            assertEquals(
+                    List.of(),
+                    DecisionsRun.of(drawn.withSeed(timing)).violations(),
+                    "the troubles of seed " + seed + ", timing " + timing);
+        }
     }
 
     private static DecisionsResult run(String scenario) {
@@ -72,7 +85,8 @@ class DecisionsScenariosScenarioTest {
     @Tag("slow")
     @Test
     void noQuestionIsLeftOpenInRareOverlapsOfTroubles() {
-        assertAllPass("mixed-troubles", LongStream.of(149, 542, 937, 1_046, 1_445, 2_144, 2_822));
+        LongStream.of(149, 542, 937, 1_046, 1_445, 2_144, 2_822)
+                .forEach(DecisionsScenariosScenarioTest::assertPassesWithOtherTimings);
     }
 
     @Tag("slow")
@@ -88,7 +102,7 @@ class DecisionsScenariosScenarioTest {
             5758 | the only agent that knows the new voters is restored
             """)
     void noQuestionIsLeftOpenWhen(long seed, String trouble) {
-        assertAllPass("mixed-troubles", LongStream.of(seed));
+        assertPassesWithOtherTimings(seed);
     }
 
     @Tag("campaign")
