@@ -120,13 +120,13 @@ final class StoreFile {
         file.setRetentionTime(-1);
         openedBytes = file.getFileStore().size();
         facts = file.openMap("facts");
-        entries = file.openMap("entries");
-        homeEntries = file.openMap("home");
+        entries = ByteArrayType.openMap(file, "entries");
+        homeEntries = ByteArrayType.openMap(file, "home");
         members = new StoredMembers(file);
-        contents = file.openMap("contents");
+        contents = ByteArrayType.openMap(file, "contents");
         elections = file.openMap("elections");
         decisions = file.openMap("decisions");
-        discarded = file.openMap("discarded");
+        discarded = ByteArrayType.openMap(file, "discarded");
         times = file.openMap("times");
         journal = new Journal(dataDir);
         try {
