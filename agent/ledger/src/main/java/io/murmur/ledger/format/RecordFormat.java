@@ -2,9 +2,9 @@ package io.murmur.ledger.format;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A binary codec derived from a record's declaration.
@@ -135,51 +136,43 @@ public final class RecordFormat<T> {
                 in -> codings.get(Math.toIntExact(in.number())).read.apply(in));
     }
 
-    /** Uses method handles, because agents run with native reflection, which saves memory but is slow. */
+    /** Uses reflection, because the native executable interprets method handles. */
     private static Coding ofRecord(Class<?> type) {
         List<RecordComponent> parts = List.of(type.getRecordComponents());
         Coding[] codings =
                 parts.stream().map(part -> coding(part.getGenericType())).toArray(Coding[]::new);
+        Method[] accessors = parts.stream().map(RecordComponent::getAccessor).toArray(Method[]::new);
         try {
-            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
-            MethodHandle[] accessors = new MethodHandle[parts.size()];
-            for (int i = 0; i < accessors.length; i++) {
-                accessors[i] = lookup.unreflect(parts.get(i).getAccessor()).asType(MethodType.genericMethodType(1));
-            }
-            Class<?>[] types = parts.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
-            MethodHandle constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types))
-                    .asType(MethodType.genericMethodType(types.length))
-                    .asSpreader(Object[].class, types.length);
+            Constructor<?> constructor = type.getDeclaredConstructor(
+                    parts.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            Stream.of(accessors).forEach(accessor -> accessor.setAccessible(true));
             return new Coding(
                     (out, value) -> write(out, value, accessors, codings), in -> read(in, constructor, codings));
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void write(FormatOutput out, Object value, Method[] accessors, Coding[] codings) {
+        try {
+            for (int i = 0; i < codings.length; i++) {
+                codings[i].write.accept(out, accessors[i].invoke(value));
+            }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static void write(FormatOutput out, Object value, MethodHandle[] accessors, Coding[] codings) {
-        try {
-            for (int i = 0; i < codings.length; i++) {
-                codings[i].write.accept(out, (Object) accessors[i].invokeExact(value));
-            }
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static Object read(FormatInput in, MethodHandle constructor, Coding[] codings) {
+    private static Object read(FormatInput in, Constructor<?> constructor, Coding[] codings) {
         Object[] parts = new Object[codings.length];
         for (int i = 0; i < parts.length; i++) {
             parts[i] = codings[i].read.apply(in);
         }
         try {
-            return (Object) constructor.invokeExact(parts);
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
+            return constructor.newInstance(parts);
+        } catch (ReflectiveOperationException e) {
+            throw e.getCause() instanceof RuntimeException rejection ? rejection : new IllegalStateException(e);
         }
     }
 }
