@@ -32,13 +32,23 @@ public record Frame(int kind, long id, List<String> texts, Bytes body) {
         return new Frame(kind, id, texts, Bytes.of(ByteBufUtil.getBytes(from)));
     }
 
-    void write(ByteBuf to) {
-        int start = to.writerIndex();
-        to.writeInt(0).writeByte(kind).writeLong(id).writeByte(texts.size());
+    /** Returns the bytes that {@link #write} takes. */
+    int length() {
+        int length = Integer.BYTES + Byte.BYTES + Long.BYTES + Byte.BYTES + body.length();
         for (String text : texts) {
-            ByteBufUtil.writeUtf8(to.writeShort(ByteBufUtil.utf8Bytes(text)), text);
+            length += Short.BYTES + ByteBufUtil.utf8Bytes(text);
         }
-        to.writeBytes(body.toArray());
-        to.setInt(start, to.writerIndex() - start - Integer.BYTES);
+        return length;
+    }
+
+    /** @param to a buffer on the heap, with room for the frame */
+    void write(ByteBuf to) {
+        to.writeInt(length() - Integer.BYTES).writeByte(kind).writeLong(id).writeByte(texts.size());
+        for (String text : texts) {
+            int bytes = ByteBufUtil.utf8Bytes(text);
+            ByteBufUtil.reserveAndWriteUtf8(to.writeShort(bytes), text, bytes);
+        }
+        body.copyTo(to.array(), to.arrayOffset() + to.writerIndex());
+        to.writerIndex(to.writerIndex() + body.length());
     }
 }

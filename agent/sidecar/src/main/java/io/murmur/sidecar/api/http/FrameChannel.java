@@ -8,6 +8,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.AttributeKey;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -68,10 +70,14 @@ public final class FrameChannel {
 
     private void write() {
         while (!queue.isEmpty()) {
-            ByteBuf batch = Unpooled.buffer(); // so that a lack of direct memory fails the write
-            while (!queue.isEmpty() && batch.readableBytes() < 1 << 16) {
-                queue.remove().write(batch);
+            List<Frame> frames = new ArrayList<>();
+            int bytes = 0;
+            while (!queue.isEmpty() && bytes < 1 << 16) {
+                frames.add(queue.remove());
+                bytes += frames.getLast().length();
             }
+            ByteBuf batch = Unpooled.buffer(bytes); // so that a lack of direct memory fails the write
+            frames.forEach(frame -> frame.write(batch));
             var _ = channel.writeAndFlush(batch.slice(), channel.voidPromise());
         }
     }

@@ -32,41 +32,55 @@ public interface Observer extends ChannelObserver {
 
     /** Returns an observer that forwards to all of the given ones. */
     static Observer of(List<Observer> observers) {
-        List<Observer> all = List.copyOf(observers);
+        Observer[] all = observers.toArray(Observer[]::new); // the native compiler does not inline forEach
         return new Observer() {
             @Override
             public void event(Event event) {
-                all.forEach(observer -> observer.event(event));
+                for (Observer observer : all) {
+                    observer.event(event);
+                }
             }
 
             @Override
             public void viewPublished() {
-                all.forEach(Observer::viewPublished);
+                for (Observer observer : all) {
+                    observer.viewPublished();
+                }
             }
 
             @Override
             public void received(OpenResult result, int bytes) {
-                all.forEach(observer -> observer.received(result, bytes));
+                for (Observer observer : all) {
+                    observer.received(result, bytes);
+                }
             }
 
             @Override
             public void openFailed(OpenResult result, InetSocketAddress from) {
-                all.forEach(observer -> observer.openFailed(result, from));
+                for (Observer observer : all) {
+                    observer.openFailed(result, from);
+                }
             }
 
             @Override
             public void sent(int bytes) {
-                all.forEach(observer -> observer.sent(bytes));
+                for (Observer observer : all) {
+                    observer.sent(bytes);
+                }
             }
 
             @Override
             public void receiveDropped(int bytes) {
-                all.forEach(observer -> observer.receiveDropped(bytes));
+                for (Observer observer : all) {
+                    observer.receiveDropped(bytes);
+                }
             }
 
             @Override
             public void sendDropped(int bytes) {
-                all.forEach(observer -> observer.sendDropped(bytes));
+                for (Observer observer : all) {
+                    observer.sendDropped(bytes);
+                }
             }
         };
     }

@@ -3,12 +3,15 @@ package io.murmur.sidecar.os.transport;
 import io.murmur.config.Sockets;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.EventLoop;
-import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.socket.DatagramChannel;
@@ -97,10 +100,28 @@ public final class DatagramPort implements AutoCloseable {
         return new DatagramPort((DatagramChannel) bound.channel(), bootstrap, receiver);
     }
 
-    private static FixedRecvByteBufAllocator allocator(int bytes) {
-        FixedRecvByteBufAllocator allocator = new FixedRecvByteBufAllocator(bytes);
-        allocator.maxMessagesPerRead(READS_MAX);
-        return allocator;
+    /**
+     * Reads into one buffer, which the handler copies from at once. On a small heap Netty pools none of this size, and
+     * would allocate and clear one for each read.
+     */
+    private static RecvByteBufAllocator allocator(int bytes) {
+        ByteBuf buffer = Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(ByteBuffer.allocateDirect(bytes)));
+        return new DefaultMaxMessagesRecvByteBufAllocator(READS_MAX) {
+            @Override
+            public ExtendedHandle newHandle() {
+                return new MaxMessageHandle() {
+                    @Override
+                    public ByteBuf allocate(ByteBufAllocator pool) {
+                        return buffer.clear();
+                    }
+
+                    @Override
+                    public int guess() {
+                        return bytes;
+                    }
+                };
+            }
+        };
     }
 
     /** Returns the local address. */
