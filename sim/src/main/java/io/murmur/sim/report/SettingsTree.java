@@ -3,6 +3,8 @@ package io.murmur.sim.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.murmur.sim.scenario.Fault;
+import io.murmur.sim.scenario.Rounds;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +49,14 @@ final class SettingsTree {
             }
         }
         for (RecordComponent component : type.getRecordComponents()) {
-            object.set(component.getName(), of(value(component, record)));
+            Object value = value(component, record);
+            if (value instanceof Rounds rounds && record instanceof Fault.Instant) { // as in a scenario's file
+                object.put("at", rounds.from());
+            } else if (value instanceof Rounds rounds) {
+                object.setAll(object(rounds));
+            } else {
+                object.set(component.getName(), of(value));
+            }
         }
         return object;
     }
