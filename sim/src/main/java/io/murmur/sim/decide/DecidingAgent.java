@@ -86,7 +86,8 @@ final class DecidingAgent {
         isVoter = false;
         starts++;
         restored = null;
-        List<Integer> seeds = IntStream.range(0, Math.min(SEEDS_MAX, swarm.agents().size()))
+        List<Integer> seeds = IntStream.range(
+                        0, Math.min(SEEDS_MAX, swarm.agents().size()))
                 .filter(seed -> seed != index)
                 .boxed()
                 .toList();

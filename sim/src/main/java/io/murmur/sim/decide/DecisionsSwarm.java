@@ -168,7 +168,8 @@ final class DecisionsSwarm implements AutoCloseable {
 
     private double heaviestLoad(int index) {
         return active.stream()
-                .mapToDouble(fault -> fault instanceof Load load && load.agents().contains(index) ? load.share() : 0)
+                .mapToDouble(
+                        fault -> fault instanceof Load load && load.agents().contains(index) ? load.share() : 0)
                 .max()
                 .orElse(0);
     }

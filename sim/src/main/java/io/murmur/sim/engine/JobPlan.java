@@ -8,8 +8,10 @@ import io.murmur.sim.format.Property;
 public record JobPlan(
         @Key(value = "the jobs that start before each round; 0.2 is one a second", max = 100_000)
         double perRound,
+
         @Key(value = "the first round that is preceded by arrivals", max = Key.ROUNDS_MAX)
         int from,
+
         @Key(
                 value = "the last round that is preceded by arrivals",
                 follows = "from",
@@ -17,26 +19,36 @@ public record JobPlan(
                 shownDefault = "as `from`",
                 example = "200")
         int to,
+
         @Key(value = "how long a job lives", byDefault = "300", min = 1, max = Key.ROUNDS_MAX)
         int lifetimeRounds,
+
         @Key(
                 value = "if above `lifetimeRounds`, each lifetime is drawn uniformly between the two",
                 max = Key.ROUNDS_MAX)
         int lifetimeRoundsMax,
+
         @Key(value = "the round before which all remaining jobs end at once; 0 for none", max = Key.ROUNDS_MAX)
         int endAt,
+
         @Key("the fraction of jobs that are killed; the others leave")
         double killed,
+
         @Key(value = "whether jobs are ephemeral members; lasting ones fail the checks if killed", byDefault = "true")
         boolean ephemeral,
+
         @Key("whether each job adds 1 to the counter `jobs`")
         boolean adds,
+
         @Key("whether their addresses follow those of the lasting agents, which gives groups that have only jobs")
         boolean apart,
+
         @Key(value = "how far their clocks are ahead; negative if they are behind", min = -3_600, max = 3_600)
         int clockSeconds,
+
         @Key(value = "their limit on entries; 0 for that of the others", max = Limits.ENTRIES_CEILING)
         int entries,
+
         @Key("like `network.bandwidth`, for their links only")
         int bandwidth) {
     /** No jobs. The other components are the defaults. */

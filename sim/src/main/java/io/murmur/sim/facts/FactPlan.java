@@ -16,16 +16,20 @@ import java.util.TreeMap;
 public record FactPlan(
         @Key(value = "the number of tags per agent, named `tag0`, `tag1` and so on", max = 16)
         int tags,
+
         @Key(
                 value = "each tag has a random value from 0 to one less than this",
                 byDefault = "100",
                 min = 1,
                 max = 1_000_000)
         int tagValues,
+
         @Key(value = "the number of services, named `service0` and so on; each agent runs one of them", max = 1_000_000)
         int services,
+
         @Key("whether each agent publishes that it holds swarm key 1")
         boolean keys,
+
         @Key(
                 value = "the number of values that each agent reports, named `reading0` and so on",
                 max = Definitions.MAX,

@@ -85,7 +85,9 @@ public record Property(RecordComponent component, Key key) {
     public List<String> words() {
         return key.words().length == 0 && itemType().isEnum()
                 ? Stream.of(itemType().getEnumConstants())
-                        .map(constant -> key.hyphens() ? Scalars.name(constant) : encode(constant).toString())
+                        .map(constant -> key.hyphens()
+                                ? Scalars.name(constant)
+                                : encode(constant).toString())
                         .toList()
                 : List.of(key.words());
     }

@@ -63,6 +63,7 @@ public sealed interface Latency {
                     unit = MILLIS,
                     alwaysWritten = true)
             long leastNanos,
+
             @Key(
                     value = "the maximum latency, in ms",
                     name = "mostMillis",
@@ -96,6 +97,7 @@ public sealed interface Latency {
                     unit = MILLIS,
                     alwaysWritten = true)
             long medianNanos,
+
             @Key(
                     value = "the 99th percentile latency, in ms",
                     name = "p99Millis",

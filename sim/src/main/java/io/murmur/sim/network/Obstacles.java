@@ -13,14 +13,19 @@ import io.murmur.sim.format.Property;
 public record Obstacles(
         @Key("the fraction of the agents that are each behind a router")
         double nat,
+
         @Key("the fraction of the routers that forward the port, as 1:1 NAT does")
         double forwarded,
+
         @Key("the fraction of the other routers that use another port for each destination")
         double symmetric,
+
         @Key(value = "the time after which a router drops an unused mapping, in ms", byDefault = "30000")
         int expiryMillis,
+
         @Key("the fraction of the pairs of agents that have no link")
         double missingLinks,
+
         @Key("the fraction of the pairs whose link works in one direction only")
         double oneWayLinks) {
     public static final Obstacles NONE = Property.defaults(Obstacles.class);

@@ -20,13 +20,16 @@ public record ProgramPlan(
                 range = "text",
                 example = "demo.Greeter")
         String type,
+
         @Key(
                 value = "the jars and directories that contain the class, separated by `:`",
                 range = "text",
                 example = "greeter.jar")
         String path,
+
         @Key(value = "what the program's constructor reads", range = "names with values", example = "{period: 2s}")
         Map<String, String> settings,
+
         @Key(
                 value = "how many of the first agents vote; 4 are needed if the class overrides `onQuestion`",
                 byDefault = "" + ProgramPlan.VOTERS_AS_NEEDED,
@@ -34,6 +37,7 @@ public record ProgramPlan(
                 shownDefault = "as needed",
                 example = "7")
         int voters,
+
         @Key(
                 value = "the simulated time for which the programs run, which extends `roundsMax`; `0s` for until"
                         + " they are idle, but at most a minute after the last fault or write",
@@ -42,6 +46,7 @@ public record ProgramPlan(
                 max = ProgramPlan.SECONDS_MAX,
                 range = "up to 24h")
         long durationNanos,
+
         @Key(
                 value = "the real time after which a callback counts as hung; `0s` for no limit, as in a debugger",
                 name = "timeout",

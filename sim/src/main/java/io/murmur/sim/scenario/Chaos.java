@@ -45,10 +45,14 @@ public final class Chaos {
         Map<String, ?> recovery = Map.of("allKnownWithinRounds", RECOVERY_ROUNDS / 2, "noWriteLost", true);
         return Scenario.update(agents, fanout, timing, loss)
                 .with(Map.of(
-                        "name", "chaos",
-                        "roundsMax", FROM + ROUNDS + RECOVERY_ROUNDS,
-                        "workload", Records.copy(Workload.ONE_UPDATE, Map.of("to", FROM + ROUNDS)),
-                        "expectations", Records.copy(Expectations.ARRIVAL, recovery)));
+                        "name",
+                        "chaos",
+                        "roundsMax",
+                        FROM + ROUNDS + RECOVERY_ROUNDS,
+                        "workload",
+                        Records.copy(Workload.ONE_UPDATE, Map.of("to", FROM + ROUNDS)),
+                        "expectations",
+                        Records.copy(Expectations.ARRIVAL, recovery)));
     }
 
     /**

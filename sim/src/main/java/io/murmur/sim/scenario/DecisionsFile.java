@@ -15,7 +15,9 @@ import java.util.Optional;
 
 /** The keys of a voting scenario for whole agents. Times are in nanoseconds. */
 record DecisionsFile(
-        @Key(byDefault = "" + DecisionsPlan.VOTERS_DEFAULT, min = 1, max = Epoch.VOTERS_MAX) int agents,
+        @Key(byDefault = "" + DecisionsPlan.VOTERS_DEFAULT, min = 1, max = Epoch.VOTERS_MAX)
+        int agents,
+
         @Key(max = 1_000) int observers,
         @Key(oneOrMore = true) List<String> troubles,
         @Key(min = 8, max = 128) Optional<Integer> groupMax,
@@ -25,7 +27,9 @@ record DecisionsFile(
         @Key List<Questions> questions,
         @Key List<Item> faults,
         @Key Optional<Countersign> countersign,
-        @Key(byDefault = "1", min = Long.MIN_VALUE, max = Long.MAX_VALUE) long seed) {
+
+        @Key(byDefault = "1", min = Long.MIN_VALUE, max = Long.MAX_VALUE)
+        long seed) {
     private static final long WEEK_SECONDS = 7 * 24 * 3_600;
 
     @Key(unit = DURATION, max = WEEK_SECONDS)
@@ -44,7 +48,10 @@ record DecisionsFile(
             @Key(oneOrMore = true) List<String> by,
             @Time long at,
             @Key(byDefault = "1", min = 1, max = 100_000) int count,
-            @Key(byDefault = "100ms", unit = DURATION, max = 3_600) long every,
+
+            @Key(byDefault = "100ms", unit = DURATION, max = 3_600)
+            long every,
+
             @Key(byDefault = "accept") QuestionBatch.Answers answers,
             @Time Optional<Long> until,
             @Time long answerAfter,
@@ -55,23 +62,22 @@ record DecisionsFile(
             @Key(oneOrMore = true) List<String> forge) {}
 
     /** An item under {@code faults}. */
-    @Kinds({
-        Crash.class,
-        Restore.class,
-        Partition.class,
-        Loss.class,
-        Load.class,
-        Clock.class,
-        Replace.class,
-        Fork.class
+    @Kinds({Crash.class, Restore.class, Partition.class, Loss.class, Load.class, Clock.class, Replace.class, Fork.class
     })
     sealed interface Item {}
 
     @Kind(name = "crash")
-    record Crash(@Time long from, @Time Optional<Long> to, @Agents List<String> agents) implements Item {}
+    record Crash(
+            @Time long from,
+            @Time Optional<Long> to,
+            @Agents List<String> agents) implements Item {}
 
     @Kind(name = "restore")
-    record Restore(@Time long from, @End long to, @Agents List<String> agents, @Time long copy) implements Item {
+    record Restore(
+            @Time long from,
+            @End long to,
+            @Agents List<String> agents,
+            @Time long copy) implements Item {
         Restore {
             KeyBinder.require(copy <= from, "a copy that is taken no later than from");
         }
@@ -81,30 +87,41 @@ record DecisionsFile(
     record Partition(@Time long from, @End long to, @Agents List<String> agents) implements Item {}
 
     @Kind(name = "loss")
-    record Loss(@Time long from, @Time Optional<Long> to, @Key double share, @Key(unit = DURATION, max = 60) long latency)
-            implements Item {}
+    record Loss(
+            @Time long from,
+            @Time Optional<Long> to,
+            @Key double share,
+            @Key(unit = DURATION, max = 60) long latency) implements Item {}
 
     @Kind(name = "load")
     record Load(
             @Time long from,
             @Time Optional<Long> to,
             @Agents List<String> agents,
-            @Key(byDefault = "0.5") double share)
-            implements Item {
+            @Key(byDefault = "0.5") double share) implements Item {
         Load {
             KeyBinder.require(share < 1, "a share below 1");
         }
     }
 
     @Kind(name = "clock")
-    record Clock(@Time long from, @Time Optional<Long> to, @Agents List<String> agents, @Time long ahead, @Time long behind)
-            implements Item {}
+    record Clock(
+            @Time long from,
+            @Time Optional<Long> to,
+            @Agents List<String> agents,
+            @Time long ahead,
+            @Time long behind) implements Item {}
 
     @Kind(name = "replace")
-    record Replace(@Time long at, @Agents List<String> agents, @Key List<String> factors) implements Item {}
+    record Replace(
+            @Time long at, @Agents List<String> agents, @Key List<String> factors) implements Item {}
 
     @Kind(name = "fork")
-    record Fork(@Time long from, @End long to, @Agents List<String> agents, @Time long copy) implements Item {
+    record Fork(
+            @Time long from,
+            @End long to,
+            @Agents List<String> agents,
+            @Time long copy) implements Item {
         Fork {
             KeyBinder.require(copy <= from, "a copy that is taken no later than from");
         }

@@ -91,7 +91,8 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
                 file.observers(),
                 retention(file, usual),
                 file.groupMax()
-                        .map(groupMax -> Records.copy(Tuning.NONE, Map.of("groupMax", groupMax)).hierarchy())
+                        .map(groupMax -> Records.copy(Tuning.NONE, Map.of("groupMax", groupMax))
+                                .hierarchy())
                         .orElse(null),
                 file.nat(),
                 file.questions().stream().flatMap(this::questions).toList(),
@@ -141,7 +142,8 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
         }
         boolean namesAgents = property.key().oneOrMore();
         return namesAgents && !hasProblems()
-                ? Stream.concat(Stream.of("all", "voters", "observers"), names().stream()).toList()
+                ? Stream.concat(Stream.of("all", "voters", "observers"), names().stream())
+                        .toList()
                 : property.words();
     }
 

@@ -17,54 +17,73 @@ import io.murmur.sim.format.Property;
 public record Expectations(
         @Key(value = "at the end, every write that any live agent has is on all live agents", byDefault = "true")
         boolean heldByAllLive,
+
         @Key("each update reaches all live agents, counted from the write or the last fault")
         int convergedWithinRounds,
+
         @Key("each update reaches all live agents, counted from the write regardless of faults")
         int heldWithinRounds,
+
         @Key("no agent is declared dead unless it has stopped, or restarted within 1 s or at a new address")
         boolean noLiveDeclaredDead,
-        @Key("no live agent considers a crashed one alive")
-        int deadKnownWithinRounds,
-        @Key("all live agents consider each other alive")
-        int allKnownWithinRounds,
+
+        @Key("no live agent considers a crashed one alive") int deadKnownWithinRounds,
+        @Key("all live agents consider each other alive") int allKnownWithinRounds,
+
         @Key("deleted keys and their tombstones are collected")
         int keysGoneWithinRounds,
+
         @Key("deleted keys do not reappear for this many further rounds")
         int keysStayGoneForRounds,
+
         @Key("every group of a tree is within its size bounds and has one leader")
         int groupsWithinRounds,
+
         @Key("as `groupsWithinRounds`, and all agents form one tree")
         int oneTreeWithinRounds,
+
         @Key("the minimum mean fraction of an agent's group that is in its region")
         double nearbyMates,
+
         @Key("every rejected write is reported to its writer, and accepted on retry")
         boolean noWriteLost,
+
         @Key("after each fault, all live agents have all earlier writes and know which members are alive")
         int recoveredWithinRounds,
+
         @Key("at the end, live agents have every accepted write")
         boolean writesSurvive,
+
         @Key(
                 value = "the only pattern that the first agent may detect, or `none`; `any` disables the check",
                 byDefault = Expectations.ANY,
                 words = {"any", "none", "lockstep", "cascade", "convergence", "split", "anomaly", "herding"})
         String patterns,
+
         @Key("every honest agent stays in its group and units, unless a liar leads one of them")
         boolean noGroupDivided,
+
         @Key("the total rounds for which such a group or unit may lack an acting leader")
         int leaderlessRoundsMax,
+
         @Key("with `machines`, the datagrams that the mean agent may send in any second of the run")
         int datagramsPerSecondMax,
+
         @Key("from the last fault or write: for 50 rounds, all agents are ready, know their members, form one tree"
                 + " without a lost group and are idle; they then agree, and one of two writes spreads as in a new"
                 + " swarm")
         int healthyWithinRounds,
+
         @Key("at the end, no live agent has a value whose deletion has reached the disk of a live agent")
         boolean deletionsSurvive,
+
         @Key("no dead member or lost group holds the collection of tombstones back")
         int collectsWithinRounds,
+
         @Key("every acting leader of the swarm is asked for its members each second; the rounds in a row for which"
                 + " whole answers may omit a running member without listing it as dead")
         int omittedRoundsMax,
+
         @Key("no write is lost, no deletion is undone and values that merge are exact, except where the run has met"
                 + " a [stated limit](../guides/simulator-testing.md#limits-that-a-run-can-meet); tombstones are"
                 + " collected when due")

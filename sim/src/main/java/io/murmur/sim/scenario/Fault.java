@@ -166,14 +166,15 @@ public sealed interface Fault {
     record Crash(
             Rounds rounds,
             @Share double share,
-            @Key("the total number of agents that crash")
-            int count,
+            @Key("the total number of agents that crash") int count,
+
             @Key(
                     value = "`agents`: any agents; `leaders`: group leaders; `zone`: one entire zone of a tree;"
                             + " `group`: one entire group; `watched`: an agent whose instance a watch lists;"
                             + " `watched_group`: its entire group",
                     byDefault = "agents")
             Victims of,
+
             @Region List<String> regions)
             implements Fault {
         public Crash {
@@ -204,20 +205,28 @@ public sealed interface Fault {
     @Kind(name = "restart", meaning = "agents that crashed or left restart", example = "at: 30, kept: true")
     record Restart(
             Rounds rounds,
+
             @Key("whether agents retain the state that they had when they stopped")
             boolean kept,
+
             @Key("how many of them, drawn at random; 0 for all")
             int count,
+
             @Key("with `kept`, their disks are restored from copies that are this many rounds old")
             int backupAge,
+
             @Key("whether they get new IP addresses, as pods do; nothing responds at the old ones")
             boolean moved,
+
             @Key("without `kept`, whether they get new identities, as real agents do")
             boolean renewed,
+
             @Key("whether their seeds are the first three agents, instead of running ones")
             boolean staleSeeds,
+
             @Key("with `kept`, the fraction of their large values that their disks have lost")
             double valuesLost,
+
             @Region List<String> regions)
             implements Instant {
         public Restart {
@@ -246,9 +255,9 @@ public sealed interface Fault {
             example = "at: 60, seconds: 172800")
     record Skip(
             Rounds rounds,
+
             @Key(value = "the time that passes, in s", byDefault = "3600", min = 1)
-            int seconds)
-            implements Instant {}
+            int seconds) implements Instant {}
 
     /** An operator forgets the agents that have crashed, and the lost groups. */
     @Kind(name = "forget", meaning = "an operator forgets the crashed agents and the lost groups", example = "at: 60")
@@ -258,10 +267,13 @@ public sealed interface Fault {
     @Kind(name = "partition", meaning = "the swarm is split in two", example = "from: 10, to: 60, share: 0.4")
     record Partition(
             Rounds rounds,
+
             @Key("the probability that an agent is on one side")
             double share,
+
             @Key("whether only the datagrams from that side are dropped")
             boolean oneWay,
+
             @Region List<String> regions)
             implements Fault {}
 
@@ -269,8 +281,10 @@ public sealed interface Fault {
     @Kind(name = "loss", meaning = "datagrams are lost", example = "from: 10, to: 60, share: 0.3")
     record Loss(
             Rounds rounds,
+
             @Key("the fraction of datagrams lost, replacing `network.loss`")
             double share,
+
             @Region List<String> regions)
             implements Fault {}
 
@@ -278,10 +292,13 @@ public sealed interface Fault {
     @Kind(name = "join", meaning = "new agents join", example = "from: 10, to: 15, perRound: 2")
     record Join(
             Rounds rounds,
+
             @Key(value = "the number of agents that join before each round", byDefault = "1")
             int perRound,
+
             @Key("the fraction of the running agents that join before each round, if that is more")
             double share,
+
             @Key("whether all join through the initial agents, as if they had the same seed list")
             boolean first)
             implements Fault {
@@ -310,12 +327,14 @@ public sealed interface Fault {
     record Leave(
             Rounds rounds,
             @Share double share,
-            @Key("the number of agents that leave")
-            int count,
+            @Key("the number of agents that leave") int count,
+
             @Key("whether agents leave in index order instead of at random")
             boolean inTurn,
+
             @Key("whether they keep a data directory, so that the swarm keeps tombstones for them")
             boolean kept,
+
             @Region List<String> regions)
             implements Instant {
         public Leave {
@@ -344,8 +363,10 @@ public sealed interface Fault {
             example = "from: 10, to: 310, count: 3")
     record Replace(
             Rounds rounds,
+
             @Key(value = "the total number of agents that are replaced", byDefault = "1", min = 1, max = Key.AGENTS_MAX)
             int count,
+
             @Key(value = "the number in each step", byDefault = "1", min = 1, max = Key.AGENTS_MAX)
             int atOnce)
             implements Fault {
@@ -363,9 +384,9 @@ public sealed interface Fault {
             example = "from: 10, to: 60, perRound: 5")
     record Hostile(
             Rounds rounds,
+
             @Key(value = "datagrams per round", byDefault = "1")
-            int perRound)
-            implements Fault {}
+            int perRound) implements Fault {}
 
     /** The wall clocks of some agents are set to wrong times, and corrected at the end. */
     @Kind(
@@ -374,12 +395,14 @@ public sealed interface Fault {
             example = "from: 10, to: 60, share: 0.3, seconds: 3600")
     record Clock(
             Rounds rounds,
-            @Key("the fraction of the running agents")
-            double share,
+            @Key("the fraction of the running agents") double share,
+
             @Key(value = "the maximum offset of a clock in either direction, in s", byDefault = "60")
             int seconds,
+
             @Key("whether all are exactly that far ahead, as with one faulty time server")
             boolean together,
+
             @Region List<String> regions)
             implements Fault {}
 
@@ -389,8 +412,10 @@ public sealed interface Fault {
             Rounds rounds,
             @Share double share,
             @Count int count,
+
             @Key("whether they wake in another network; applies only with `network.obstacles`")
             boolean moved,
+
             @Region List<String> regions)
             implements Fault {}
 
@@ -400,8 +425,10 @@ public sealed interface Fault {
             Rounds rounds,
             @Share double share,
             @Count int count,
+
             @Key(value = "slow agents run in one of every N rounds", byDefault = "3", min = 2, max = Key.ROUNDS_MAX)
             int oneRoundIn,
+
             @Region List<String> regions)
             implements Fault {}
 
@@ -414,8 +441,7 @@ public sealed interface Fault {
             Rounds rounds,
             @Share double share,
             @Count int count,
-            @Region List<String> regions)
-            implements Fault {}
+            @Region List<String> regions) implements Fault {}
 
     /** Other work takes {@code share} of every core, on each machine with an agent in the regions. */
     @Kind(
@@ -424,8 +450,10 @@ public sealed interface Fault {
             example = "from: 10, to: 60, share: 0.8")
     record Load(
             Rounds rounds,
+
             @Key(value = "the fraction of every core that it takes, below 1", byDefault = "0.5")
             double share,
+
             @Region List<String> regions)
             implements Fault {
         public Load {
@@ -444,8 +472,7 @@ public sealed interface Fault {
             Rounds rounds,
             @Share double share,
             @Count int count,
-            @Region List<String> regions)
-            implements Fault {}
+            @Region List<String> regions) implements Fault {}
 
     /** The agents from which liars are drawn. */
     enum Role {
@@ -468,16 +495,19 @@ public sealed interface Fault {
             Rounds rounds,
             @Share double share,
             @Count int count,
+
             @Key(
                     value = "what they do; except with `tampering`, they lie until the run ends unless `to` is set,"
                             + " and are not counted as honest",
                     byDefault = "tampering")
             Behaviour behaviour,
+
             @Key(
                     value = "`agents`: any agents; `leaders`: group leaders; `relays`: the other nodes of groups;"
                             + " `group`: the followers of one group",
                     byDefault = "agents")
             Role of,
+
             @Region List<String> regions)
             implements Fault {
         /** The end of lies that last as long as the run. */

@@ -13,10 +13,13 @@ import java.util.stream.IntStream;
 record FaultSchedule(
         @Key("the round before which the fault happens") int at,
         @Key("the first round with the fault") int from,
+
         @Key(value = "the first round without the fault", max = Key.ROUNDS_MAX, shownDefault = "`from` + 1")
         Optional<Integer> to,
+
         @Key(value = "the rounds between the starts of repetitions; 0 for no repetition", max = Key.ROUNDS_MAX)
         int every,
+
         @Key(value = "the number of occurrences; requires `every`", byDefault = "1", min = 1, max = 10_000)
         int times) {
     static final FaultSchedule DEFAULT = Property.defaults(FaultSchedule.class);

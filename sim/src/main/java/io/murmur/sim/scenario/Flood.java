@@ -7,8 +7,10 @@ import io.murmur.sim.format.Property;
 public record Flood(
         @Key("the number of agents, from the first, that have a noisy application")
         int agents,
+
         @Key(value = "the first round that is preceded by writes", max = Key.ROUNDS_MAX)
         int from,
+
         @Key(
                 value = "the last round that is preceded by writes",
                 follows = "from",
@@ -16,16 +18,20 @@ public record Flood(
                 shownDefault = "as `from`",
                 example = "200")
         int to,
+
         @Key(
                 value = "the most entries that each writes before a round",
                 byDefault = "256",
                 min = Flood.BATCH,
                 max = 100_000)
         int perRound,
+
         @Key(value = "the size of a value", byDefault = "40", max = 16_384)
         int valueBytes,
+
         @Key(value = "the number of keys, which are overwritten", byDefault = "2048", min = Flood.BATCH, max = 100_000)
         int keys,
+
         @Key(
                 value = "the rounds within which a write must reach all agents",
                 byDefault = "15",

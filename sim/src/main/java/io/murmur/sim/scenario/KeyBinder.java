@@ -112,7 +112,12 @@ class KeyBinder<R extends Record> extends Binder {
 
     private Object get(Section section, String key) {
         List<Property> properties = Property.of(section.defaults().getClass());
-        return get(section, properties.stream().filter(each -> each.name().equals(key)).findFirst().orElseThrow());
+        return get(
+                section,
+                properties.stream()
+                        .filter(each -> each.name().equals(key))
+                        .findFirst()
+                        .orElseThrow());
     }
 
     private Object get(Section section, Property property) {
@@ -175,7 +180,9 @@ class KeyBinder<R extends Record> extends Binder {
             Yaml item = sequence.items().get(i);
             String at = path + "[" + i + "]";
             Object value = attempt(item, at, () -> item(property, item, at));
-            if (value instanceof String name && items.contains(name) && words(property).isEmpty()) {
+            if (value instanceof String name
+                    && items.contains(name)
+                    && words(property).isEmpty()) {
                 reject("", item.at(), at, "expected a name other than " + name + ", which is already in use");
             } else if (value != null) {
                 items.add(value);
@@ -228,7 +235,9 @@ class KeyBinder<R extends Record> extends Binder {
         String text = text(node, what);
         if (!allowed.contains(text)) {
             Optional<String> closest = ClosestWord.find(text, allowed, Math.max(1, text.length() / 2));
-            throw expected(what + found(text) + closest.map("; did you mean \"%s\"?"::formatted).orElse(""));
+            throw expected(what
+                    + found(text)
+                    + closest.map("; did you mean \"%s\"?"::formatted).orElse(""));
         }
         return text;
     }

@@ -83,7 +83,8 @@ record KeyHelp(
     private static List<KeyHelp> sharedKeys(Class<?> type) {
         if (type == Latency.class) {
             String fallback = type.getAnnotation(Kinds.class).byDefault();
-            String names = String.join(", ", kindsOf(type).stream().map(KeyHelp::name).toList());
+            String names =
+                    String.join(", ", kindsOf(type).stream().map(KeyHelp::name).toList());
             return List.of(new KeyHelp(Kind.KEY, fallback, names, false, "the distribution", "", List.of(), List.of()));
         }
         return keysOf(type == Fault.class ? FaultSchedule.class : Operation.Count.class); // a count has no others
@@ -98,7 +99,8 @@ record KeyHelp(
     private static KeyHelp kind(Class<?> type) {
         Kind kind = type.getAnnotation(Kind.class);
         Stream<KeyHelp> schedule = keysOf(FaultSchedule.class).stream()
-                .filter(key -> Fault.class.isAssignableFrom(type) && FaultSchedule.keys(type).contains(key.name));
+                .filter(key -> Fault.class.isAssignableFrom(type)
+                        && FaultSchedule.keys(type).contains(key.name));
         List<KeyHelp> keys = Stream.concat(schedule, keysOf(type).stream()).toList();
         String example = "{kind: " + kind.name() + ", " + kind.example() + "}";
         return new KeyHelp(kind.name(), "", NESTED, false, kind.meaning(), example, keys, List.of());

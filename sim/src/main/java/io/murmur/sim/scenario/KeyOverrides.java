@@ -40,7 +40,8 @@ public final class KeyOverrides {
             if (steps.contains("")) {
                 throw new ScenarioException(at + ": expected a key such as network.loss or faults.0.share");
             }
-            changed = new YamlNode(set(changed, each.getKey(), steps, each.getValue()), "", root.file(), root.document());
+            changed =
+                    new YamlNode(set(changed, each.getKey(), steps, each.getValue()), "", root.file(), root.document());
         }
         return changed;
     }

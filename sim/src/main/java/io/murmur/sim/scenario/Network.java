@@ -14,26 +14,29 @@ import java.util.stream.Stream;
 
 /** The network conditions that apply throughout a run. */
 public record Network(
-        @Key("the fraction of datagrams lost")
-        double loss,
-        @Key("the fraction of datagrams delivered twice")
-        double duplication,
+        @Key("the fraction of datagrams lost") double loss,
+        @Key("the fraction of datagrams delivered twice") double duplication,
+
         @Key("the fraction of datagrams delayed and delivered out of order")
         double reordering,
+
         @Key(
                 value = "the one-way latency, with `timing: network`",
                 shownDefault = "median 0.5 ms, p99 2 ms",
                 example = "{kind: log-normal, medianMillis: 0.5, p99Millis: 2}")
         Latency latency,
+
         @Key("with `timing: network`, the bytes per second of the link on which each agent sends, at least 100000;"
                 + " it drops a datagram that would wait for more than 50 ms; 0 for no limit")
         int bandwidth,
+
         @Key(
                 value = "the placement of agents in regions",
                 example = "{names: [europe, america], block: 10, latency: {kind: constant, millis: 40}, ways: [{from:"
                         + " europe, to: america, loss: 0.02}]}",
                 shownDefault = "one region")
         Regions regions,
+
         @Key(
                 value = "NAT and broken links, which spare the first three agents; relays need `settings.pairKeys`",
                 example = "{nat: 0.3, symmetric: 0.5, missingLinks: 0.01}",

@@ -60,12 +60,15 @@ public sealed interface Operation {
     record Expected(
             @Key("the answer is whole, and equals the simulator's own")
             boolean exact,
-            @Key("the limit on its simulated time, in ms")
-            int withinMillis,
+
+            @Key("the limit on its simulated time, in ms") int withinMillis,
+
             @Key(value = "the limit on its datagrams, divided by the number of agents", max = 1_000)
             double datagramsPerAgent,
+
             @Key("how long a watch may list an instance whose agent has crashed, in ms")
             int goneWithinMillis,
+
             @Key("the same if the agent's whole group has crashed")
             int groupGoneWithinMillis) {
         /** Expects only the invariants. */
@@ -89,8 +92,10 @@ public sealed interface Operation {
             @At List<Integer> at,
             @Agent int agent,
             @Conditions String where,
+
             @Key(value = "the size of the page", byDefault = "100", min = 1, max = PagedQuery.LIMIT_MAX)
             int limit,
+
             @Deadline int deadlineMillis,
             @Expect Expected expect)
             implements Gather {}
@@ -101,12 +106,15 @@ public sealed interface Operation {
             @At List<Integer> at,
             @Agent int agent,
             @Conditions String where,
+
             @Key(
                     value = "readings with their weights and ranges, such as `reading0:2:0..1000,reading1:1000..0`",
                     form = "text")
             String by,
+
             @Key(value = "the number of agents", byDefault = "1", min = 1, max = SelectionRequest.COUNT_MAX)
             int count,
+
             @Deadline int deadlineMillis,
             @Expect Expected expect)
             implements Gather {
@@ -124,8 +132,7 @@ public sealed interface Operation {
             @At List<Integer> at,
             @Agent int agent,
             @Deadline int deadlineMillis,
-            @Expect Expected expect)
-            implements Gather {}
+            @Expect Expected expect) implements Gather {}
 
     /** Counts the live members by the swarm keys that they hold. */
     @Kind(
@@ -136,8 +143,7 @@ public sealed interface Operation {
             @At List<Integer> at,
             @Agent int agent,
             @Deadline int deadlineMillis,
-            @Expect Expected expect)
-            implements Gather {}
+            @Expect Expected expect) implements Gather {}
 
     /** Adds up one reading of all live agents. */
     @Kind(
@@ -149,8 +155,10 @@ public sealed interface Operation {
             @Agent int agent,
             @Reading int reading,
             @With Shape with,
+
             @Key("whether a proof must lead from a random agent's value to the top")
             boolean proof,
+
             @Deadline int deadlineMillis,
             @Expect Expected expect)
             implements Gather {}
@@ -166,16 +174,15 @@ public sealed interface Operation {
             @Agent int agent,
             @Reading int reading,
             @With Shape with,
-            @Expect Expected expect)
-            implements Operation {}
+            @Expect Expected expect) implements Operation {}
 
     /** Some agents report new values for all their readings. */
     @Kind(name = "report", meaning = "agents report new values, as `murmur report`", example = "at: 30")
     record Report(
             @At List<Integer> at,
+
             @Key(value = "the fraction of the running agents", byDefault = "1")
-            double share)
-            implements Operation {}
+            double share) implements Operation {}
 
     /** Some agents publish that they hold other swarm keys. */
     @Kind(
@@ -184,6 +191,7 @@ public sealed interface Operation {
             example = "at: 23, holds: [2, 1]")
     record Keys(
             @At List<Integer> at,
+
             @Key(
                     value = "the numbers of the keys, primary first",
                     byDefault = "1",
@@ -192,6 +200,7 @@ public sealed interface Operation {
                     alwaysWritten = true,
                     form = "key numbers")
             List<Integer> holds,
+
             @Key(value = "the fraction of the running agents", byDefault = "1")
             double share)
             implements Operation {}
@@ -202,7 +211,8 @@ public sealed interface Operation {
             meaning = "replaces the swarm's key, as `murmur keys rotate`; exact if all running agents then have only"
                     + " the new key, and none was cut off",
             example = "at: 10")
-    record Rotate(@At List<Integer> at, @Agent int agent, @Expect Expected expect) implements Operation {}
+    record Rotate(
+            @At List<Integer> at, @Agent int agent, @Expect Expected expect) implements Operation {}
 
     /** Looks up the instances of a service. */
     @Kind(
@@ -213,8 +223,10 @@ public sealed interface Operation {
             @At List<Integer> at,
             @Agent int agent,
             @Service String service,
+
             @Key("whether the agent keeps watching until the run ends")
             boolean watch,
+
             @Expect Expected expect)
             implements Operation {}
 
@@ -227,8 +239,7 @@ public sealed interface Operation {
             @At List<Integer> at,
             @Agent int agent,
             @Service String service,
-            @Expect Expected expect)
-            implements Operation {}
+            @Expect Expected expect) implements Operation {}
 
     /**
      * Asks all initial agents a question, for which they make the same choice. Its time counts from the last ballot.
@@ -240,14 +251,19 @@ public sealed interface Operation {
     record Census(
             @At List<Integer> at,
             @Agent int agent,
+
             @Key("the fraction of the roll that does not vote, rounded up")
             double silent,
+
             @Key("the time over which the agents vote, in ms")
             int spreadMillis,
+
             @Key(value = "the time until the question's deadline, in ms", byDefault = "600000", min = 1)
             int openMillis,
+
             @Key("whether ballots have real signatures, which cost about 1 ms each")
             boolean bls,
+
             @Expect Expected expect)
             implements Operation {}
 
@@ -263,12 +279,20 @@ public sealed interface Operation {
             example = "at: 10, by: unit")
     record Rollup(
             @At List<Integer> at,
-            @Key(value = "whose leader exports", byDefault = "group", words = {"group", "unit"}, alwaysWritten = true)
+
+            @Key(
+                    value = "whose leader exports",
+                    byDefault = "group",
+                    words = {"group", "unit"},
+                    alwaysWritten = true)
             RollupLevel by,
+
             @Key(value = "the rounds between an agent's exports", byDefault = "50", min = 1, max = Key.ROUNDS_MAX)
             int every,
+
             @Key(value = "the rounds over which agents count", byDefault = "100", min = 1, max = Key.ROUNDS_MAX)
             int rounds,
+
             @Expect Expected expect)
             implements Operation {}
 
@@ -279,6 +303,7 @@ public sealed interface Operation {
             example = "at: 50")
     record Measure(
             @At List<Integer> at,
+
             @Key(value = "the rounds over which traffic is measured", byDefault = "10", min = 1, max = Key.ROUNDS_MAX)
             int rounds)
             implements Operation {}

@@ -15,23 +15,28 @@ import java.util.stream.Stream;
 record RegionLayout(
         @Key(value = "the number of regions", byDefault = "1", min = 1, max = Key.AGENTS_MAX)
         int count,
+
         @Key(
                 value = "the names of the regions, as an alternative to `count`",
                 shownDefault = "region-0, region-1, ...",
                 range = "a list")
         List<String> names,
+
         @Key(
                 value = "the number of consecutive agents assigned to each region in turn",
                 byDefault = "1",
                 min = 1,
                 max = Key.AGENTS_MAX)
         int block,
+
         @Key("whether agents declare their region as their zone")
         boolean labelled,
+
         @Key(
                 value = "the latency between regions, in the format of `network.latency`",
                 shownDefault = "as within a region")
         Optional<Latency> latency,
+
         @Key(
                 value = "a list of links between two regions that have their own loss or latency",
                 shownDefault = "all alike")
@@ -40,12 +45,16 @@ record RegionLayout(
     record Link(
             @Key(value = "two regions, for both directions", range = "a list")
             List<String> between,
+
             @Key(value = "the sending region, for one direction", form = "a name")
             String from,
+
             @Key(value = "the receiving region, for one direction", form = "a name")
             String to,
+
             @Key("the fraction of datagrams lost on this link, in addition to `network.loss`")
             double loss,
+
             @Key(value = "the latency of this link", shownDefault = "as between all regions")
             Optional<Latency> latency) {
         void check() {

@@ -35,11 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Scenario(
         String name,
+
         @Key(
                 value = "a description of the expected outcome, printed with the result",
                 range = "text",
                 example = "What happens, and what to expect.")
         String summary,
+
         @Key(
                 value = "the initial number of agents",
                 byDefault = "100",
@@ -47,6 +49,7 @@ public record Scenario(
                 max = Key.AGENTS_MAX,
                 alwaysWritten = true)
         int agents,
+
         @Key(
                 value = "the maximum number of agents, including those that join, but not jobs; required if a `join`"
                         + " has a `share`",
@@ -57,6 +60,7 @@ public record Scenario(
                 shownDefault = "as needed",
                 example = "200")
         int places,
+
         @Key(
                 value = "`known`: agents know their peers and are active, and a tree has yet to elect; `seeds`: all"
                         + " start at once and know a few seeds; `resting`: the swarm has long been idle; `elected`:"
@@ -65,16 +69,21 @@ public record Scenario(
                 shownDefault = "`elected` in a tree, else `known`",
                 example = "known")
         Bootstrap bootstrap,
+
         @Key(value = "`flat`, or `hierarchical`: a tree of groups", byDefault = "flat")
         Topology topology,
+
         @Key(value = "peers contacted per round; 0 lets agents tune it", byDefault = "3", max = 31)
         int fanout,
+
         @Key(
                 value = "`lockstep`: synchronous rounds of 200 ms; `network`: latencies and independent timers",
                 byDefault = "lockstep")
         TimingKind timing,
+
         @Key(value = "the random seed", byDefault = "1", min = Long.MIN_VALUE, max = Long.MAX_VALUE)
         long seed,
+
         @Key(
                 value = "the maximum length of the run, in rounds",
                 byDefault = "100",
@@ -82,27 +91,36 @@ public record Scenario(
                 max = Key.ROUNDS_MAX,
                 alwaysWritten = true)
         int roundsMax,
+
         @Key(value = "Overrides of the agents' default settings.", name = "settings")
         Tuning tuning,
-        @Key("Network conditions throughout the run.")
-        Network network,
+
+        @Key("Network conditions throughout the run.") Network network,
+
         @Key("Machines with limited CPU, on which inputs take time and wait. Needs `timing: network`.")
         MachinePlan machines,
+
         @Key("What applications write. Each write goes to a random agent.")
         Workload workload,
+
         @Key("Members that join without a disk, register the service `job`, live briefly and never return.")
         JobPlan jobs,
+
         @Key("Applications that write batches as fast as their agents accept them, beside a quiet one.")
         Flood flood,
-        @Key("A Java program that every agent runs.")
-        ProgramPlan program,
+
+        @Key("A Java program that every agent runs.") ProgramPlan program,
+
         @Key("What every agent publishes in its group, or to a flat swarm. In an elected tree, it is in place at the"
                 + " start.")
         FactPlan facts,
+
         @Key("What agents are asked to do. Each has a kind and a time.")
         List<Operation> operations,
+
         @Key("The faults to inject. Each has a kind and a time.")
         List<Fault> faults,
+
         @Key("Checks in addition to the invariants. Unless stated otherwise, rounds count from the last fault; 0"
                 + " disables a check.")
         Expectations expectations) {
@@ -210,9 +228,12 @@ public record Scenario(
             return grownTo(number);
         }
         return with(Map.of(
-                "agents", number,
-                "places", number + places - agents,
-                "roundsMax", Math.max(roundsMax, roundsNeeded(number, fanout, network.loss()))));
+                "agents",
+                number,
+                "places",
+                number + places - agents,
+                "roundsMax",
+                Math.max(roundsMax, roundsNeeded(number, fanout, network.loss()))));
     }
 
     private Scenario grownTo(int number) {
@@ -313,9 +334,12 @@ public record Scenario(
     /** Returns a copy with another start. Elected leaders imply a tree, in which writes need not wait. */
     public Scenario withBootstrap(Bootstrap kind) {
         return with(Map.of(
-                "bootstrap", kind,
-                "roundsMax", roundsMax + (kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0),
-                "topology", kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology));
+                "bootstrap",
+                kind,
+                "roundsMax",
+                roundsMax + (kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0),
+                "topology",
+                kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology));
     }
 
     /** Returns a copy whose writes wait until a swarm has joined through its seeds, or has split its groups to size. */

@@ -104,15 +104,22 @@ final class ScenarioBinder extends KeyBinder<Scenario> {
     Object finish(Property property, Object value, Yaml node, String path) {
         switch (value) {
             case RegionLayout layout -> {
-                require(layout.names().isEmpty() || !mapping(node).fields().containsKey("count"), "either count or names");
+                require(
+                        layout.names().isEmpty() || !mapping(node).fields().containsKey("count"),
+                        "either count or names");
                 return layout.regions((Latency) earlier("network.latency"));
             }
             case Operation operation -> {
-                return Records.copy((Record) operation, Map.of("at", operation.at().stream().sorted().toList()));
+                return Records.copy(
+                        (Record) operation,
+                        Map.of("at", operation.at().stream().sorted().toList()));
             }
             case Fault fault -> {
                 FaultSchedule schedule = fill(FaultSchedule.DEFAULT, mapping(node), path);
-                repetitions.add(hasProblems() ? List.of() : schedule.repeat(fault, mapping(node).fields().keySet()));
+                repetitions.add(
+                        hasProblems()
+                                ? List.of()
+                                : schedule.repeat(fault, mapping(node).fields().keySet()));
             }
             case RegionLayout.Link link -> link.check();
             case Workload workload ->

@@ -76,7 +76,8 @@ public final class ScenarioWriter {
             case Scenario _ when value instanceof Network -> false; // only its keys have defaults
             case Network _ when value instanceof Latency -> value.equals(Network.LAN.latency());
             case Network network when value instanceof Regions -> value.equals(Regions.one(network.latency()));
-            case Workload workload when workload.ending() == 0 && property.name().equals("ttlMillis") -> true;
+            case Workload workload
+            when workload.ending() == 0 && property.name().equals("ttlMillis") -> true;
             default ->
                 value.equals(Property.of(owner.getClass()).stream()
                         .filter(earlier -> earlier.name().equals(property.key().follows()))
@@ -92,7 +93,9 @@ public final class ScenarioWriter {
             case List<?> one when one.size() == 1 && UNBRACKETED.contains(property.name()) -> toNode(one.getFirst());
             case List<?> items ->
                 YAML.createArrayNode()
-                        .addAll(items.stream().map(item -> encode(property, item)).toList());
+                        .addAll(items.stream()
+                                .map(item -> encode(property, item))
+                                .toList());
             case Shape shape -> toNode(shape.toString());
             case Regions regions -> tree(RegionLayout.of(regions));
             case Record record -> tree(record);

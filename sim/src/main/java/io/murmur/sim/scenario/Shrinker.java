@@ -148,8 +148,7 @@ public final class Shrinker {
     private boolean fewerRounds() {
         boolean shrunk = false;
         while (tailRounds < 0
-                && tryChange(
-                        changed -> changed.put("roundsMax", Math.max(1, smallest.roundsMax() / 2)))) {
+                && tryChange(changed -> changed.put("roundsMax", Math.max(1, smallest.roundsMax() / 2)))) {
             shrunk = true;
         }
         return shrunk;

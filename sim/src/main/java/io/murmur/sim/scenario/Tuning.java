@@ -26,18 +26,25 @@ public record Tuning(
         @Key("how long tombstones are retained, in ms; if this and `forgetMillis` are 0, they stay for 30 days or"
                 + " until room is short")
         long tombstoneMillis,
+
         @Key("the maximum number of unsent writes before an agent rejects more; 0 for the agent's default")
         int newsMax,
+
         @Key("in a tree, a further send limit per round for datagrams with entries; 0 for none")
         int payloadsMax,
+
         @Key("in a tree, a further send limit per round for all datagrams; 0 for none")
         int datagramsMax,
+
         @Key(value = "the maximum size of a group; 0 for the agent's default", max = Ids.MAX)
         int groupMax,
+
         @Key("in a tree, the send limit in bytes per second, at least 262144; 0 for the agent's default")
         int bandwidth,
+
         @Key("whether pair keys prove the sender of each datagram, as with `security.envelopeMin: 3`")
         boolean pairKeys,
+
         @Key(
                 value = "multiplies `membership.probeInterval`, and `report`, `heartbeat`, `lease`, `vanished` and"
                         + " `orphan` of `tree`, so that an idle swarm costs less to simulate",
@@ -45,12 +52,15 @@ public record Tuning(
                 min = 1,
                 max = Tuning.SLOWDOWN_MAX)
         int slowdown,
+
         @Key("how long dead members and lost groups are remembered, in ms; 0 for the agent's default")
         long forgetMillis,
+
         @Key(
                 value = "the number of entries, including tombstones, at which writes stop; 0 for the agent's default",
                 max = Limits.ENTRIES_CEILING)
         int entriesMax,
+
         @Key(
                 value = "a list with the `entriesMax` of each agent, which repeats if it is too short; 0 for"
                         + " `entriesMax`",
@@ -59,6 +69,7 @@ public record Tuning(
                 oneOrMore = true,
                 range = "numbers")
         List<Integer> entriesByAgent,
+
         @Key(
                 value = "such a list with the memory for each agent's entries, in bytes, of which an entry takes its"
                         + " length and 256; 0 for no limit",
@@ -66,12 +77,15 @@ public record Tuning(
                 oneOrMore = true,
                 range = "numbers")
         List<Integer> memoryByAgent,
+
         @Key("the swarm's capacity, counted as in `memoryByAgent`: writes stop there instead of at each agent's own"
                 + " limits; 0 for none")
         int capacityBytes,
+
         @Key("`gossip.contentMax`: the size up to which large values are fetched without a read, in bytes; 0 for the"
                 + " agent's default")
         int eagerBytesMax,
+
         @Key(
                 value = "such a list as `entriesByAgent` with the total size of the large values that each agent can"
                         + " store, in bytes; a write that does not fit is given up; 0 for no limit",
@@ -154,8 +168,10 @@ public record Tuning(
         return Records.copy(
                 lan,
                 Map.of(
-                        "probeIntervalNanos", lan.probeIntervalNanos() * slowdown,
-                        "forgetNanos", forgetNanos(lan.forgetNanos())));
+                        "probeIntervalNanos",
+                        lan.probeIntervalNanos() * slowdown,
+                        "forgetNanos",
+                        forgetNanos(lan.forgetNanos())));
     }
 
     private ElectionSettings slowed(ElectionSettings lan) {

@@ -42,12 +42,16 @@ public final class VotingScenarioReader {
 
     /** The keys of a file. */
     record Document(
-            @Key(byDefault = "10", min = 1, max = VoterSet.MAX) int agents,
+            @Key(byDefault = "10", min = 1, max = VoterSet.MAX)
+            int agents,
+
             @Key List<Group> liars,
             @Key Links network,
             @Key Optional<Double> crashes,
             @Key(hyphens = true) List<BrokenRule> breaks,
-            @Key(byDefault = "1", min = Long.MIN_VALUE, max = Long.MAX_VALUE) long seed) {}
+
+            @Key(byDefault = "1", min = Long.MIN_VALUE, max = Long.MAX_VALUE)
+            long seed) {}
 
     /** An item under {@code liars}. */
     record Group(
@@ -107,8 +111,8 @@ public final class VotingScenarioReader {
         try {
             int voters = agents == null ? document.agents() : agents;
             List<Liars> liars = IntStream.range(0, document.liars().size())
-                    .mapToObj(i ->
-                            liars(document.liars().get(i), voters, what -> binder.error("liars[" + i + "]", what)))
+                    .mapToObj(
+                            i -> liars(document.liars().get(i), voters, what -> binder.error("liars[" + i + "]", what)))
                     .toList();
             UnstableNetwork network = document.network().network();
             boolean canCrash = network.timelyNanos() >= VotingPlan.CRASHING_NANOS;
@@ -135,12 +139,15 @@ public final class VotingScenarioReader {
             throw expected.apply("neither from nor to: voters equivocate throughout the run");
         }
         int count = group.share()
-                .map(share -> BigDecimal.valueOf(share).multiply(BigDecimal.valueOf(voters)).intValue())
+                .map(share -> BigDecimal.valueOf(share)
+                        .multiply(BigDecimal.valueOf(voters))
+                        .intValue())
                 .orElse(group.count().orElse(1));
         if (count == 0) {
             throw expected.apply("a larger share: this one selects none of " + voters + " agents");
         }
-        return new Liars(lies, count, new TimeSpan(group.from().orElse(0L), group.to().orElse(Long.MAX_VALUE)));
+        return new Liars(
+                lies, count, new TimeSpan(group.from().orElse(0L), group.to().orElse(Long.MAX_VALUE)));
     }
 
     /**

@@ -11,8 +11,8 @@ import java.util.stream.LongStream;
 
 /** The writes of applications. Each write goes to a random agent. */
 public record Workload(
-        @Key("the first round that is preceded by writes")
-        int from,
+        @Key("the first round that is preceded by writes") int from,
+
         @Key(
                 value = "the last round that is preceded by writes",
                 follows = "from",
@@ -20,43 +20,61 @@ public record Workload(
                 shownDefault = "as `from`",
                 example = "200")
         int to,
+
         @Key(value = "writes before each of these rounds", byDefault = "1")
         int perRound,
-        @Key(value = "the size of a value, in bytes; above 16,384 it is a large value", byDefault = "" + Workload.VALUE_BYTES, max = 1 << 20)
+
+        @Key(
+                value = "the size of a value, in bytes; above 16,384 it is a large value",
+                byDefault = "" + Workload.VALUE_BYTES,
+                max = 1 << 20)
         int valueBytes,
+
         @Key(value = "if above `valueBytes`, each size is drawn uniformly between the two", max = 1 << 20)
         int valueBytesMax,
+
         @Key("the number of distinct keys, which are overwritten; 0 for a new key on each write")
         int keys,
+
         @Key("the fraction of writes that delete an earlier key")
         double deletes,
-        @Key("the fraction of values that expire")
-        double ending,
+
+        @Key("the fraction of values that expire") double ending,
+
         @Key(
                 value = "the TTL of expiring values, in ms",
                 byDefault = "" + Workload.TTL_MILLIS,
                 min = Lifetime.MILLIS_MIN)
         int ttlMillis,
+
         @Key(
                 value = "if above `ttlMillis`, each TTL is drawn between the two, with a uniform logarithm",
                 max = Lifetime.MILLIS_MAX)
         long ttlMillisMax,
+
         @Key("the fraction of values that end with their owner")
         double ephemeral,
+
         @Key("the number of keys that are written first, and never changed; they are not among `keys`")
         int lasting,
+
         @Key("the fraction of writes that create a further key and delete it at once, which leaves only a tombstone")
         double churn,
+
         @Key("the first round to which `deletes` and `churn` apply")
         int deletesFrom,
+
         @Key(value = "the rounds with writes before each pause", byDefault = "1", min = 1, max = Key.ROUNDS_MAX)
         int burstRounds,
+
         @Key(value = "the rounds without writes after each burst", max = Key.ROUNDS_MAX)
         int pauseRounds,
+
         @Key(
                 value = "what each agent also writes to its own key about every 10 s, to produce a pattern",
                 byDefault = "none")
         Opinions opinions,
+
         @Key(
                 value = "Changes to counters, sets, maps, maxima and minima. At the end, all live agents must read"
                         + " the same values.",

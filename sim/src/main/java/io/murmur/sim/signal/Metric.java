@@ -25,8 +25,7 @@ public sealed interface Metric {
     record Count(String name, String unit, Map<String, String> attributes, long value) implements Metric {}
 
     /** A histogram's count, sum (to nine decimals) and maximum. */
-    record Distribution(
-            String name, String unit, Map<String, String> attributes, long count, double sum, double max)
+    record Distribution(String name, String unit, Map<String, String> attributes, long count, double sum, double max)
             implements Metric {}
 
     /** Returns the series sorted by name and attributes. Gauges are omitted because they describe single agents. */

@@ -72,8 +72,7 @@ final class ModelsScenarioTest {
             operations: [{kind: rotate, at: 14}]
             faults: [{kind: sleep, from: 2, to: 50, count: 2}]
             """})
-    void aRunResumedOnOtherThreadsEndsAsOneOnASingleShard(String models, @TempDir Path directory)
-            throws IOException {
+    void aRunResumedOnOtherThreadsEndsAsOneOnASingleShard(String models, @TempDir Path directory) throws IOException {
         Path yaml = Files.writeString(directory.resolve("models.yaml"), SWARM + models);
         Scenario scenario = ScenarioReader.read(yaml.toString());
         Path file = directory.resolve("swarm");

@@ -69,7 +69,8 @@ class WholenessScenarioTest {
         Plan plan = new Plan(
                 AGENTS,
                 AGENTS,
-                Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_MILLIS)).settings(0),
+                Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_MILLIS))
+                        .settings(0),
                 hierarchy,
                 TimingKind.LOCKSTEP,
                 SEED,

@@ -50,9 +50,23 @@ final class LongCuts {
                 entry("timing", random.nextBoolean() ? TimingKind.LOCKSTEP : TimingKind.NETWORK),
                 entry("seed", seed),
                 entry("roundsMax", CUT_FROM + length + 2 * CALM_ROUNDS),
-                entry("tuning", Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_ROUNDS * MILLIS_PER_ROUND))),
+                entry(
+                        "tuning",
+                        Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_ROUNDS * MILLIS_PER_ROUND))),
                 entry("network", Network.LAN.withLoss(loss)),
-                entry("workload", Records.copy(Workload.ONE_UPDATE, Map.of("to", CUT_FROM + RETENTION_ROUNDS, "valueBytes", 20, "keys", 300, "deletes", 0.3))),
+                entry(
+                        "workload",
+                        Records.copy(
+                                Workload.ONE_UPDATE,
+                                Map.of(
+                                        "to",
+                                        CUT_FROM + RETENTION_ROUNDS,
+                                        "valueBytes",
+                                        20,
+                                        "keys",
+                                        300,
+                                        "deletes",
+                                        0.3))),
                 entry("faults", faults),
                 entry("expectations", CONVERGED)));
     }

@@ -34,10 +34,29 @@ final class RandomScenarios {
     private static final int RECOVERY_ROUNDS = 600;
 
     /** All writes arrive, membership converges, and no write is dropped silently. */
-    private static final Expectations RECOVERED =
-            Records.copy(Expectations.ARRIVAL, Map.of("deadKnownWithinRounds", RECOVERY_ROUNDS, "allKnownWithinRounds", RECOVERY_ROUNDS, "noWriteLost", true));
+    private static final Expectations RECOVERED = Records.copy(
+            Expectations.ARRIVAL,
+            Map.of(
+                    "deadKnownWithinRounds",
+                    RECOVERY_ROUNDS,
+                    "allKnownWithinRounds",
+                    RECOVERY_ROUNDS,
+                    "noWriteLost",
+                    true));
     /** If no member stays dead, every tombstone is also collected and no deleted key reappears. */
-    private static final Expectations COLLECTED = Records.copy(Expectations.ARRIVAL, Map.of("deadKnownWithinRounds", RECOVERY_ROUNDS, "allKnownWithinRounds", RECOVERY_ROUNDS, "keysGoneWithinRounds", RECOVERY_ROUNDS, "keysStayGoneForRounds", RECOVERY_ROUNDS / 4, "noWriteLost", true));
+    private static final Expectations COLLECTED = Records.copy(
+            Expectations.ARRIVAL,
+            Map.of(
+                    "deadKnownWithinRounds",
+                    RECOVERY_ROUNDS,
+                    "allKnownWithinRounds",
+                    RECOVERY_ROUNDS,
+                    "keysGoneWithinRounds",
+                    RECOVERY_ROUNDS,
+                    "keysStayGoneForRounds",
+                    RECOVERY_ROUNDS / 4,
+                    "noWriteLost",
+                    true));
 
     private RandomScenarios() {}
 
@@ -87,7 +106,11 @@ final class RandomScenarios {
                 entry("network", network),
                 entry("workload", workload),
                 entry("faults", possible),
-                entry("expectations", collects && faults.stream().noneMatch(RandomScenarios::leavesDeadMembers) ? COLLECTED : RECOVERED)));
+                entry(
+                        "expectations",
+                        collects && faults.stream().noneMatch(RandomScenarios::leavesDeadMembers)
+                                ? COLLECTED
+                                : RECOVERED)));
     }
 
     /** Returns whether a member may stay dead: it crashed, never existed, or left unnoticed. */
@@ -111,7 +134,9 @@ final class RandomScenarios {
                         Arbitraries.integers().between(0, 1_500),
                         Arbitraries.of(0, 10, 50),
                         share(0.5))
-                .as((to, perRound, bytes, keys, deletes) -> Records.copy(Workload.ONE_UPDATE, Map.of("to", to, "perRound", perRound, "valueBytes", bytes, "keys", keys, "deletes", deletes)));
+                .as((to, perRound, bytes, keys, deletes) -> Records.copy(
+                        Workload.ONE_UPDATE,
+                        Map.of("to", to, "perRound", perRound, "valueBytes", bytes, "keys", keys, "deletes", deletes)));
     }
 
     private static Arbitrary<Fault> fault() {

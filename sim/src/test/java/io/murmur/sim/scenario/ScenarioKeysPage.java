@@ -47,10 +47,7 @@ final class ScenarioKeysPage {
                     "| kind | key | default | range | description |");
             part.kinds().forEach(kind -> kind(kind, part));
         } else {
-            table(
-                    "`" + part.name() + "`: " + part.meaning() + ".",
-                    "",
-                    part.keys());
+            table("`" + part.name() + "`: " + part.meaning() + ".", "", part.keys());
         }
     }
 

@@ -80,8 +80,8 @@ class ScenarioKeysPageTest {
                 "operations",
                 "faults",
                 "expectations");
-        List<String> known = Stream.of(message.replaceAll("(?s).*expected one of ", "")
-                        .split(", "))
+        List<String> known = Stream.of(
+                        message.replaceAll("(?s).*expected one of ", "").split(", "))
                 .filter(name -> !sections.contains(name))
                 .sorted()
                 .toList();
@@ -92,15 +92,23 @@ class ScenarioKeysPageTest {
     @Test
     void everyKindAndEveryPatternCanBeNamed() {
         for (Class<?> type : List.of(Fault.class, Operation.class, Latency.class)) {
-            assertEquals(records(type).collect(toSet()), Set.of(type.getAnnotation(Kinds.class).value()));
+            assertEquals(
+                    records(type).collect(toSet()),
+                    Set.of(type.getAnnotation(Kinds.class).value()));
         }
         for (PatternKind kind : PatternKind.values()) {
-            assertEquals(kind.word(), parse("expectations: {patterns: " + kind.word() + "}").expectations().patterns());
+            assertEquals(
+                    kind.word(),
+                    parse("expectations: {patterns: " + kind.word() + "}")
+                            .expectations()
+                            .patterns());
         }
     }
 
     private static Stream<Class<?>> records(Class<?> type) {
-        return type.isRecord() ? Stream.of(type) : Stream.of(type.getPermittedSubclasses()).flatMap(each -> records(each));
+        return type.isRecord()
+                ? Stream.of(type)
+                : Stream.of(type.getPermittedSubclasses()).flatMap(each -> records(each));
     }
 
     @Test
@@ -121,7 +129,8 @@ class ScenarioKeysPageTest {
         assertEquals(
                 SCENARIO.key("faults").kinds().size(),
                 scenario.faults().stream().map(Fault::getClass).distinct().count());
-        assertEquals(SCENARIO.key("operations").kinds().size(), scenario.operations().size());
+        assertEquals(
+                SCENARIO.key("operations").kinds().size(), scenario.operations().size());
         assertEquals(2, scenario.network().regions().count());
     }
 

@@ -38,7 +38,9 @@ class ScenarioReaderTest {
         assertEquals(0.25, scenario.network().loss());
         assertEquals(Workload.ONE_UPDATE, scenario.workload());
         assertEquals(Expectations.ARRIVAL, scenario.expectations());
-        assertEquals(List.of(Fault.Crash.at(3, 2), new Fault.Partition(new Rounds(5, 9), 0.5, true, List.of())), scenario.faults());
+        assertEquals(
+                List.of(Fault.Crash.at(3, 2), new Fault.Partition(new Rounds(5, 9), 0.5, true, List.of())),
+                scenario.faults());
     }
 
     @Test
@@ -67,7 +69,8 @@ class ScenarioReaderTest {
                   - {kind: join, from: 2, to: 9}
                   - {kind: join, from: 9, to: 12, first: true}
                 """);
-        assertEquals(List.of(new Fault.Join(2, 9, 1, 0), new Fault.Join(new Rounds(9, 12), 1, 0, true)), scenario.faults());
+        assertEquals(
+                List.of(new Fault.Join(2, 9, 1, 0), new Fault.Join(new Rounds(9, 12), 1, 0, true)), scenario.faults());
     }
 
     @Test

@@ -109,7 +109,8 @@ public final class Uploads {
 
     /** Returns the live members that may keep a value, in the order in which its readers ask. */
     private List<Address> members(Hash content) {
-        boolean onlyJobs = local.isEphemeral() && !gossip.sync().ephemeralRules().reliesOnLasting();
+        boolean onlyJobs =
+                local.isEphemeral() && !gossip.sync().ephemeralRules().reliesOnLasting();
         List<Member> members = new ArrayList<>();
         local.roster().forEach(member -> {
             if (member.id() != local.id() && member.status().live() && (onlyJobs || !member.ephemeral())) {

@@ -49,7 +49,8 @@ final class HandoverResponder {
 
     void respond(UploadMessage upload, Reply reply, LongSupplier save) {
         Answer answer = Answer.REFUSED;
-        if (!gossip.local().lifecycle().leaving() && !gossip.sync().ephemeralRules().reliesOnLasting()) {
+        if (!gossip.local().lifecycle().leaving()
+                && !gossip.sync().ephemeralRules().reliesOnLasting()) {
             gossip.contents().index().expect(upload.content(), upload.length(), false);
             answer = answer(gossip, upload.content(), upload.length(), reply);
         }

@@ -245,7 +245,8 @@ public final class Synchronisation {
         // The agent now lacks an entry, so it must not answer from its state or raise its watermark.
         CatchUp behind = fallBehind(INCOMPLETE);
         if (extension.hasOtherGroups() && Scope.SWARM.covers(key.prefix())) {
-            behind.onRefused(new RefusedEntry(key, version, local.gossipedState().watermark(), local.nowNanos()));
+            behind.onRefused(
+                    new RefusedEntry(key, version, local.gossipedState().watermark(), local.nowNanos()));
         }
     }
 

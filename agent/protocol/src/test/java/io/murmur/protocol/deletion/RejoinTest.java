@@ -180,9 +180,7 @@ class RejoinTest {
         swarm.network().only((from, to) -> from < 4 == to < 4);
         IntStream.range(4, 6).forEach(index -> swarm.reboot(index, true, 0, 5));
         assertTrue(swarm.until(
-                () -> swarm.agent(4).sync().isCurrent()
-                        && swarm.agent(5).sync().isCurrent(),
-                60 * SECOND));
+                () -> swarm.agent(4).sync().isCurrent() && swarm.agent(5).sync().isCurrent(), 60 * SECOND));
 
         swarm.network().heal();
 

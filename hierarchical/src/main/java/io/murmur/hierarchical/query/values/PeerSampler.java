@@ -26,6 +26,7 @@ final class PeerSampler {
      * How long an agent stays in a pool. A dead one can be drawn for twice as long, because members copy the sampler's.
      */
     private static final long LIFETIME_NANOS = 15 * SECOND;
+
     private static final int POOL_MAX = 1_024;
     private static final int PENDING_MAX = 64;
     /** How many children of a full group, unit of level 1, and higher unit are followed. */

@@ -187,7 +187,8 @@ final class Waterfall {
                 .count();
         return new SpanRowDocument(
                 depth,
-                Formats.count(hidden.stream().map(node -> node.agent.id()).distinct().count(), "agent"),
+                Formats.count(
+                        hidden.stream().map(node -> node.agent.id()).distinct().count(), "agent"),
                 Formats.count(hidden.size(), "more span"),
                 null,
                 SpanLabels.millis(first - startNanos),
