@@ -47,10 +47,14 @@ final class Prefetcher {
         }
     }
 
+    /** Reads through the objects that nearly every input needs. */
     private long touchAgents() {
         long sum = 0;
         for (int i = 0; i < size; i++) {
-            sum += agents[i].id();
+            sum += agents[i].id() + agents[i].state().watermark();
+        }
+        for (int i = 0; i < size; i++) {
+            sum += agents[i].sync().heardVersion();
         }
         return sum;
     }

@@ -18,7 +18,7 @@ class FormatsTest {
         assertEquals("119 seconds", Formats.duration(Duration.ofSeconds(119)));
         assertEquals("119 minutes", Formats.duration(Duration.ofMinutes(119)));
         assertEquals("47 hours", Formats.duration(Duration.ofHours(47)));
-        assertEquals("2 days", Formats.duration(Duration.ofHours(48)));
+        assertEquals("2 days", Formats.duration(Duration.ofDays(2)));
     }
 
     @Test

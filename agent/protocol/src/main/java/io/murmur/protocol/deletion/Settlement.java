@@ -148,10 +148,10 @@ final class Settlement {
         if (gossip.extension().formsGroups()) {
             return isRunningFor(nanos)
                     && gossip.extension().connectedNanos() >= nanos
-                    && (sync.isInSync() || sync.ephemeralRules().isOnlyLasting());
+                    && (sync.isInSync() || sync.isOnlyLasting());
         }
         return isIntactFor(nanos)
-                || (sync.ephemeralRules().isOnlyLasting()
+                || (sync.isOnlyLasting()
                         && isRunningFor(nanos)
                         && local.nowNanos() - absentNanos >= nanos);
     }

@@ -43,7 +43,7 @@ public final class EphemeralRules {
      * Returns whether all other members are ephemeral, or were when there were any. Such an agent misses no write while
      * it has no peers, so it stays current.
      */
-    public boolean isOnlyLasting() {
+    boolean isOnlyLasting() {
         return wasOnlyLasting && local.peers() == local.roster().ephemeral() && !AbsentMembers.exist(local, extension);
     }
 

@@ -137,6 +137,11 @@ public final class Synchronisation {
         return fullState != null && fullState.stillFull(local.state(), local.nowNanos(), timing);
     }
 
+    /** As {@link EphemeralRules#isOnlyLasting}. Every agent asks, so this must not create the rules. */
+    public boolean isOnlyLasting() {
+        return ephemeralRules != null && ephemeralRules.isOnlyLasting();
+    }
+
     public EphemeralRules ephemeralRules() {
         if (ephemeralRules == null) {
             ephemeralRules = new EphemeralRules(local, extension);
@@ -156,7 +161,7 @@ public final class Synchronisation {
     private boolean isLongUnmatched() {
         return evidence.matchedNanos() != NEVER
                 && unmatchedNanos() > UNMATCHED_INTERVALS * timing.quietIntervalNanosMax()
-                && (ephemeralRules == null || !ephemeralRules.isOnlyLasting());
+                && !isOnlyLasting();
     }
 
     // Up to when it has it
