@@ -104,10 +104,10 @@ class MemberCommandsIT {
                         "lost group",
                         "partial",
                         "ada is in a swarm of at least 2",
-                        "tombstones",
-                        "horizon",
                         "senders are not proven",
-                        "protection"),
+                        "protection",
+                        "tombstones",
+                        "horizon"),
                 run("doctor")
                         .expect(1)
                         .lines()
