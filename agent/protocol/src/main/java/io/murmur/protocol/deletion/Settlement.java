@@ -151,9 +151,7 @@ final class Settlement {
                     && (sync.isInSync() || sync.isOnlyLasting());
         }
         return isIntactFor(nanos)
-                || (sync.isOnlyLasting()
-                        && isRunningFor(nanos)
-                        && local.nowNanos() - absentNanos >= nanos);
+                || (sync.isOnlyLasting() && isRunningFor(nanos) && local.nowNanos() - absentNanos >= nanos);
     }
 
     /** Returns whether this lasting agent is the whole swarm, and has missed nobody for some time. */

@@ -11,6 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.EventLoop;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -87,9 +88,11 @@ public final class DatagramPort implements AutoCloseable {
                 .handler(new InboundHandler(receiver));
         if (EventLoops.resolved(sockets) == Sockets.EPOLL) {
             bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, RECEIVE_BYTES_MAX);
-            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, allocator(RECEIVE_BYTES_MAX * BATCH));
+            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, oneBuffer(RECEIVE_BYTES_MAX * BATCH));
         } else {
-            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, allocator(RECEIVE_BYTES_MAX));
+            bootstrap.option(
+                    ChannelOption.RECVBUF_ALLOCATOR,
+                    new FixedRecvByteBufAllocator(RECEIVE_BYTES_MAX).maxMessagesPerRead(READS_MAX));
         }
         ChannelFuture bound = bootstrap.bind(bind).await();
         if (!bound.isSuccess()) {
@@ -101,10 +104,10 @@ public final class DatagramPort implements AutoCloseable {
     }
 
     /**
-     * Reads into one buffer, which the handler copies from at once. On a small heap Netty pools none of this size, and
-     * would allocate and clear one for each read.
+     * On a small heap, Netty pools no buffer of this size, and would allocate and clear one for each read. Only epoll
+     * can reuse one: NIO reads several datagrams before it delivers the first.
      */
-    private static RecvByteBufAllocator allocator(int bytes) {
+    private static RecvByteBufAllocator oneBuffer(int bytes) {
         ByteBuf buffer = Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(ByteBuffer.allocateDirect(bytes)));
         return new DefaultMaxMessagesRecvByteBufAllocator(READS_MAX) {
             @Override
