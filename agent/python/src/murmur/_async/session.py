@@ -64,15 +64,10 @@ class AsyncSession:
     def _time_left(self) -> float:
         return self._sent + _TRUSTED_SHARE * self._ttl - now()
 
-    def _until_renewal(self) -> float:
-        """Rounds the time, so that a machine's sessions renew together, and share the ledger's log entries."""
-        step = min(self._ttl / 8, 1)
-        return round((self._sent + self._ttl / 4) / step) * step - now()
-
     async def _run(self) -> None:
-        due = Deadline(self._until_renewal())
+        due = Deadline(self._sent + self._ttl / 4 - now())
         while not await self.ended.wait_for(due.left(max(0, self._time_left()))) and not self.loss:
-            due = Deadline(self._until_renewal() if await self._renew() else min(self._ttl / 20, 0.5))
+            due = Deadline(self._ttl / 4 if await self._renew() else min(self._ttl / 20, 0.5))
         self.ended.set()
         if self._loss and self.on_lost and not self._closed:
             try:

@@ -90,12 +90,9 @@ final class Session {
         });
     }
 
-    /** A machine's sessions renew at the same moments, and so share the ledger's log entries. */
     private long pauseNanos(long intervalNanos) {
-        long nowNanos = System.nanoTime();
-        long pauseNanos = intervalNanos - Math.floorMod(nowNanos, intervalNanos);
-        long leftNanos = lease.leftNanos(nowNanos);
-        return leftNanos > 0 ? Math.min(leftNanos, pauseNanos) : pauseNanos;
+        long leftNanos = lease.leftNanos(System.nanoTime());
+        return leftNanos > 0 ? Math.min(leftNanos, intervalNanos) : intervalNanos;
     }
 
     private void heartbeat() {

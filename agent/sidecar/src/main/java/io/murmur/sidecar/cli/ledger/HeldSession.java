@@ -29,7 +29,10 @@ final class HeldSession implements AutoCloseable {
         long sentNanos = System.nanoTime();
         client.put("/v1/sessions/" + id, new byte[0], Map.of());
         this.lease = new SessionLease(Duration.ofMillis(session.ttlMillis()), sentNanos);
-        scheduleRenewal(Math.min(lease.ttlNanos() / 6, INTERVAL_NANOS_MAX));
+        long interval = Math.min(lease.ttlNanos() / 6, INTERVAL_NANOS_MAX);
+        // A hanging renewal must not delay the next one. The client's timeout bounds how many are in flight.
+        var _ = timer.scheduleWithFixedDelay(
+                () -> Thread.startVirtualThread(this::renew), interval, interval, TimeUnit.NANOSECONDS);
     }
 
     static HeldSession open(Client client, String ttl) {
@@ -43,17 +46,6 @@ final class HeldSession implements AutoCloseable {
 
     SessionLease lease() {
         return lease;
-    }
-
-    /** A machine's sessions renew at the same moments, and so share the ledger's log entries. */
-    private void scheduleRenewal(long intervalNanos) {
-        Runnable due = () -> {
-            scheduleRenewal(intervalNanos);
-            // A hanging renewal must not delay the next one. The client's timeout bounds how many are in flight.
-            Thread.startVirtualThread(this::renew);
-        };
-        long pauseNanos = intervalNanos - Math.floorMod(System.nanoTime(), intervalNanos);
-        var _ = timer.schedule(due, pauseNanos, TimeUnit.NANOSECONDS);
     }
 
     private void renew() {
