@@ -61,7 +61,7 @@ public final class RosterSync {
         }
     }
 
-    /** Tells a member that this roster lists it as suspect, dead or left, so that it can refute that. */
+    /** Notifies a member that this roster lists it as suspect, dead or left, so that it can refute that. */
     void notifyUnlessAlive(long id, Reply reply) {
         Member member = local.roster().find(id);
         if (member != null && member.status() != Status.ALIVE) {

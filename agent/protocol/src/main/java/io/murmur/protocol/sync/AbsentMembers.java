@@ -4,7 +4,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Extension;
 
-/** Tells whether an agent misses others, which may have entries that it lacks, or lack entries that it has. */
+/** Finds whether other agents are absent. They may have entries that this one lacks, or lack some that it has. */
 public final class AbsentMembers {
     private AbsentMembers() {}
 
