@@ -48,8 +48,6 @@ public final class ContentFetcher {
     private static final int HOLD_INTERVALS = 10;
 
     private static final int TICKS_PER_INTERVAL = 4;
-    /** Sent in place of a part that has yet to arrive. It is too short to be taken for one. */
-    private static final Bytes PLACEHOLDER = Bytes.of(new byte[1]);
 
     private final AgentContext local;
     private final GossipSettings settings;
@@ -60,6 +58,9 @@ public final class ContentFetcher {
     private final Windows windows = new Windows();
     private List<ContentFetch> fetches = List.of();
     private boolean ticking;
+
+    /** When a part was last sent. */
+    private long sentNanos = Long.MIN_VALUE / 2;
 
     ContentFetcher(Gossip gossip) {
         this.local = gossip.local();
@@ -195,7 +196,7 @@ public final class ContentFetcher {
     public void serve(Message.Fetch request, Reply reply) {
         Bytes content = local.content(request.content());
         if (content != null && request.offset() < content.length()) {
-            int next = sendWindow(request, content, content.length(), reply);
+            int next = sendOrPostpone(request, content, content.length(), reply);
             if (request.offset() % Fragments.PART_BYTES == 0) {
                 index.onSent(request.content(), next == content.length());
             }
@@ -215,10 +216,7 @@ public final class ContentFetcher {
         return at;
     }
 
-    /**
-     * Serves a value that the host does not store: sends the parts that have arrived, and a placeholder for the next.
-     * Returns false if the peer must ask another agent.
-     */
+    /** Serves a value that the host does not store, as far as it has arrived. Returns false if the peer must ask another agent. */
     private boolean relay(Message.Fetch request, Reply reply) {
         Reference reference = index.find(request.content());
         Entry entry = reference == null ? null : index.entry(reference);
@@ -238,17 +236,29 @@ public final class ContentFetcher {
             return false;
         }
         Reassembly assembly = fetch.assembly;
-        int end = request.offset() + Fragments.WINDOW * Fragments.PART_BYTES;
         if (assembly.isComplete()) {
             fetch.activeNanos = local.nowNanos();
         } else if (assembly.received() <= request.offset() && purpose == Purpose.RELAY && !mayKeepWaiting(fetch)) {
             return false;
         }
-        int next = sendWindow(request, assembly.bytes(), assembly.received(), reply);
-        if (next >= assembly.received() && next < Math.min(end, length - 1) && reply.acceptsEntries()) {
-            reply.add(new Message.Chunk(fetch.content, (int) length, next, PLACEHOLDER));
-        }
+        sendOrPostpone(request, assembly.bytes(), assembly.received(), reply);
         return true;
+    }
+
+    /**
+     * Sends a window, and a placeholder if its rest has yet to arrive, or values have used up the send budget. The
+     * requester would take silence for loss, and shrink its window. If entries have used it up, that may last, so
+     * silence makes the requester fail over.
+     */
+    private int sendOrPostpone(Message.Fetch request, Bytes content, int available, Reply reply) {
+        int next = sendWindow(request, content, available, reply);
+        sentNanos = next > request.offset() ? local.nowNanos() : sentNanos;
+        int end = Math.min(request.offset() + Fragments.WINDOW * Fragments.PART_BYTES, content.length() - 1);
+        boolean isBrief = next >= available || local.nowNanos() - sentNanos < settings.intervalNanos();
+        if (next < end && isBrief && extension.formsGroups()) {
+            reply.add(Message.Chunk.placeholder(request.content(), content.length(), next));
+        }
+        return next;
     }
 
     /**
@@ -279,8 +289,8 @@ public final class ContentFetcher {
             }
             return;
         }
-        boolean isNew = fetch.accept(message.offset(), message.part(), local.nowNanos());
-        if (!isNew && fetch.routed && message.part().length() == PLACEHOLDER.length()) {
+        fetch.accept(message.offset(), message.part(), local.nowNanos());
+        if (fetch.routed && message.isPlaceholder()) {
             fetch.postpone(message.offset());
         }
         if (fetch.recordProgress(local.nowNanos())) {

@@ -281,13 +281,13 @@ public final class DatagramWriter {
         u64(m.version());
         i32(m.total());
         i32(m.offset());
-        part(m.part());
+        part(m.part(), true);
         trace(attached);
         return true;
     }
 
     private boolean chunk(Message.Chunk m) {
-        if (!acceptsEntries
+        if (!(acceptsEntries || m.isPlaceholder())
                 || !startMessage(
                         DatagramLayout.CHUNK, Hash.BYTES + 10 + m.part().length())) {
             return false;
@@ -295,7 +295,7 @@ public final class DatagramWriter {
         hash(m.content());
         i32(m.total());
         i32(m.offset());
-        part(m.part());
+        part(m.part(), !m.isPlaceholder());
         return true;
     }
 
@@ -468,9 +468,9 @@ public final class DatagramWriter {
         bytes[start + DatagramLayout.FLAGS_AT] |= DatagramLayout.UPDATES;
     }
 
-    private void part(Bytes part) {
+    private void part(Bytes part, boolean isPayload) {
         sized(part);
-        carriesEntries = true;
+        carriesEntries |= isPayload;
         flagUpdates();
     }
 

@@ -90,7 +90,16 @@ public sealed interface Message {
      * @param total the length of the entire value, in bytes
      * @param offset the offset of this part
      */
-    record Chunk(Hash content, int total, int offset, Bytes part) implements Message {}
+    record Chunk(Hash content, int total, int offset, Bytes part) implements Message {
+        /** Stands for the parts from an offset on, which must be requested again later. It is too short for a part. */
+        public static Chunk placeholder(Hash content, int total, int offset) {
+            return new Chunk(content, total, offset, Bytes.of(new byte[1]));
+        }
+
+        public boolean isPlaceholder() {
+            return part.length() == 1 && offset < total - 1;
+        }
+    }
 
     /** Requests membership. The receiver responds with the members that it knows. */
     record Join(Member self) implements Message {}
