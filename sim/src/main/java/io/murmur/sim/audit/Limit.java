@@ -1,5 +1,6 @@
 package io.murmur.sim.audit;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /** A limit of the guarantees that the manual states. */
@@ -20,6 +21,7 @@ public enum Limit {
     LIAR;
 
     /** Returns the name in results. */
+    @JsonValue
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

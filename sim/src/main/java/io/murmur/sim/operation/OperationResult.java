@@ -1,5 +1,9 @@
 package io.murmur.sim.operation;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+
 /**
  * One run of an operation, or one change that a watch saw.
  *
@@ -12,15 +16,16 @@ package io.murmur.sim.operation;
  * @param shared whether others ran at the same time, so that the datagrams are only an equal share of all theirs
  * @param answer the answer and whom it covers, in words
  */
+@JsonPropertyOrder({"kind", "what", "round", "agent", "verdict", "millis"})
 public record OperationResult(
         String kind,
         String what,
         long round,
         int agent,
         Verdict verdict,
-        long nanos,
+        @JsonIgnore long nanos,
         long datagrams,
-        boolean shared,
+        @JsonProperty("datagramsShared") boolean shared,
         String answer) {
     /** How an answer compares with the truth. The constants' names are values in the JSON result. */
     public enum Verdict {
@@ -36,5 +41,10 @@ public record OperationResult(
         UNFINISHED,
         /** Its agent stopped, or was not running. */
         ABANDONED
+    }
+
+    @JsonProperty
+    public double millis() {
+        return nanos / 1e6;
     }
 }

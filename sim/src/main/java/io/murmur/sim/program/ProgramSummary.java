@@ -1,5 +1,7 @@
 package io.murmur.sim.program;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.murmur.protocol.random.SplitMix64;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +19,12 @@ import java.util.TreeMap;
  * @param overflows the events and results that were dropped because a program's queue was full
  */
 public record ProgramSummary(
-        String type,
+        @JsonProperty("class") String type,
         int voters,
         double seconds,
         End end,
-        List<Figure> figures,
-        Map<String, List<Point>> series,
+        @JsonIgnore List<Figure> figures,
+        @JsonIgnore Map<String, List<Point>> series,
         boolean truncated,
         long overflows) {
     public static final int FIGURES_MAX = 64;

@@ -3,12 +3,10 @@ package io.murmur.sim.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.engine.TimingKind;
-import io.murmur.sim.run.FaultSummary;
 import io.murmur.sim.run.Incident;
 import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonResults {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
-            .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+            .enumNamingStrategy(name -> name.toLowerCase(Locale.ROOT)) // Jackson's own follows the user's locale
             .build();
     private static final String SEED = "seed";
     private static final String RUN_HASH = "runHash";
@@ -126,80 +124,19 @@ public final class JsonResults {
         return node;
     }
 
+    /** Binds a result, and then replaces the fields that need a conversion. They keep their positions. */
     static ObjectNode object(Result result) {
-        ObjectNode node = MAPPER.createObjectNode();
-        node.put("scenario", result.scenario());
-        node.put("agents", result.agents());
-        node.put("places", result.places());
-        node.put("fanout", result.fanout());
-        node.put("timing", result.timing().name().toLowerCase(Locale.ROOT));
-        node.put("loss", result.loss());
-        node.put(SEED, result.options().seed());
-        node.put("threads", result.options().threads());
-        node.set("rounds", MAPPER.valueToTree(result.rounds()));
+        ObjectNode node = MAPPER.valueToTree(result);
         putTimes(result.nanos(), node.putObject("millis"));
         putUpdates(result, node.putObject("updates"));
-        node.put("elapsedRounds", result.elapsedRounds());
-        node.put("datagramsPerAgent", result.datagramsPerAgent());
-        node.put("payloadsPerAgent", result.payloadsPerAgent());
-        node.put("bytesPerAgent", result.bytesPerAgent());
-        node.put("greetingsPerAgent", result.greetingsPerAgent());
-        node.put("greetingBytesPerAgent", result.greetingBytesPerAgent());
-        node.put("heapBytesPerAgent", result.heapBytesPerAgent());
-        node.put("mailBytesPerAgent", result.mailBytesPerAgent());
-        node.put("events", result.events());
-        node.put("cpuNanosPerEvent", result.cpuNanosPerEvent());
-        node.put("wallSeconds", result.wallSeconds());
-        node.put("totalSeconds", result.total().wallSeconds());
-        node.put("swarmSeconds", result.swarmSeconds());
-        node.put("totalRounds", result.total().rounds());
-        node.put("totalSwarmSeconds", result.total().swarmSeconds());
-        node.set("phaseSeconds", MAPPER.valueToTree(result.total().phaseSeconds()));
         node.put(RUN_HASH, hash(result.runHash()));
-        putComponents(result.costs(), node);
-        putComponents(result.growth(), node);
-        put(result.aftermath(), node);
-        putIfPresent("load", result.load().isEmpty() ? null : result.load(), node);
-        putIfPresent("availability", result.availability(), node);
-        OperationTable.put(result.operations(), node);
-        ProgramTable.put(result.program(), node);
-        node.set("tracing", MAPPER.valueToTree(result.tracing()));
-        putVerdict(result, node);
-        return node;
-    }
-
-    private static void putComponents(@Nullable Record part, ObjectNode node) {
-        if (part != null) {
-            node.setAll(MAPPER.<ObjectNode>valueToTree(part));
-        }
-    }
-
-    private static void putIfPresent(String name, @Nullable Object part, ObjectNode node) {
-        if (part != null) {
-            node.set(name, MAPPER.valueToTree(part));
-        }
-    }
-
-    private static void putVerdict(Result result, ObjectNode node) {
-        node.set("coverage", MAPPER.valueToTree(result.coverage()));
-        node.put("checkSeconds", result.checkSeconds());
-        ArrayNode violations = node.putArray("violations");
-        result.violations().forEach(violation -> violations.add(violation.toString()));
-    }
-
-    private static void put(FaultSummary aftermath, ObjectNode node) {
-        putIfPresent("cutOff", aftermath.cutOff(), node);
-        putIfPresent("flood", aftermath.flood(), node);
-        putIfPresent("jobs", aftermath.jobs(), node);
-        node.put("unrecovered", aftermath.unrecovered());
-        node.put("summary", aftermath.summary());
-        node.put("writesLost", aftermath.lost());
-        ArrayNode limits = node.putArray("limits");
-        aftermath.limits().forEach(limit -> limits.add(limit.word()));
-        node.put("liesTold", aftermath.lies());
-        node.put("liesRefused", aftermath.refused());
         ArrayNode faults = node.putArray("faults");
-        aftermath.incidents().forEach(incident -> put(incident, faults.addObject()));
+        result.aftermath().incidents().forEach(incident -> put(incident, faults.addObject()));
+        if (result.program() != null) {
+            ProgramTable.put(
+                    result.program(), node.withObjectProperty("program").putObject("figures"));
+        }
+        return node;
     }
 
     private static void putUpdates(Result result, ObjectNode updates) {

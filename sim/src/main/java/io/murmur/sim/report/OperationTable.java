@@ -1,11 +1,8 @@
 package io.murmur.sim.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.footprint.Footprint;
 import io.murmur.sim.operation.OperationResult;
-import io.murmur.sim.operation.OperationSummary;
 import io.murmur.sim.run.Result;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -15,12 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Prints the results of operations, and writes them as JSON. A run without operations shows nothing. */
+/** Prints the results of operations. A run without operations shows nothing. */
 final class OperationTable {
     /** Beyond this, operations are summarised by kind. */
     private static final int LINES_MAX = 40;
-
-    private static final double NANOS_PER_MILLI = 1e6;
 
     private final PrintWriter out;
 
@@ -46,7 +41,7 @@ final class OperationTable {
                 "  %5d  %-40s %,8.1f ms %10s  %-10s %s",
                 result.round(),
                 name(result) + " at agent " + result.agent(),
-                result.nanos() / NANOS_PER_MILLI,
+                result.millis(),
                 datagrams(List.of(result)),
                 word(result.verdict()),
                 result.answer());
@@ -64,7 +59,7 @@ final class OperationTable {
         byName.forEach((name, results) -> line(
                 "  %-30s %,8.1f ms %15s  %s",
                 name,
-                results.stream().mapToLong(OperationResult::nanos).max().orElseThrow() / NANOS_PER_MILLI,
+                results.stream().mapToDouble(OperationResult::millis).max().orElseThrow(),
                 datagrams(results),
                 verdicts(results)));
         noteLockstep(runs.getFirst());
@@ -100,29 +95,6 @@ final class OperationTable {
 
     private void print(String who, Footprint.Cost cost) {
         line("  %-20s %,10d %,14d %,22d", who, cost.entries(), cost.heapBytes(), cost.bytesPerSecond());
-    }
-
-    /** Adds {@code operations} and {@code footprints} to a run's JSON result, if it has any. */
-    static void put(OperationSummary summary, ObjectNode run) {
-        if (!summary.results().isEmpty()) {
-            ArrayNode operations = run.putArray("operations");
-            summary.results().forEach(result -> put(result, operations.addObject()));
-        }
-        if (!summary.footprints().isEmpty()) {
-            run.set("footprints", SettingsTree.of(summary.footprints()));
-        }
-    }
-
-    private static void put(OperationResult result, ObjectNode node) {
-        node.put("kind", result.kind());
-        node.put("what", result.what());
-        node.put("round", result.round());
-        node.put("agent", result.agent());
-        node.put("verdict", word(result.verdict()));
-        node.put("millis", result.nanos() / NANOS_PER_MILLI);
-        node.put("datagrams", result.datagrams());
-        node.put("datagramsShared", result.shared());
-        node.put("answer", result.answer());
     }
 
     private static String name(OperationResult result) {

@@ -128,19 +128,8 @@ final class ProgramTable {
                 : new BigDecimal(value, DIGITS).stripTrailingZeros().toPlainString();
     }
 
-    /** Adds a program's summary to the JSON result of its run. */
-    static void put(@Nullable ProgramSummary program, ObjectNode result) {
-        if (program == null) {
-            return;
-        }
-        ObjectNode node = result.putObject("program");
-        node.put("class", program.type());
-        node.put("voters", program.voters());
-        node.put("seconds", program.seconds());
-        node.put("end", program.end().name().toLowerCase(Locale.ROOT));
-        node.put("truncated", program.truncated());
-        node.put("overflows", program.overflows());
-        ObjectNode figures = node.putObject("figures");
+    /** Adds a program's figures to a JSON object, by name. */
+    static void put(ProgramSummary program, ObjectNode figures) {
         for (Figure figure : program.figures()) {
             ObjectNode fields = figures.putObject(figure.name());
             if (figure.isCounter()) {

@@ -1,5 +1,11 @@
 package io.murmur.sim.run;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.murmur.sim.audit.Limit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,18 +25,19 @@ import org.jspecify.annotations.Nullable;
  * @param jobs null if the scenario has none
  * @param flood null if the scenario has none
  */
+@JsonPropertyOrder({"cutOff", "flood", "jobs", "unrecovered", "summary", "lost", "limits", "lies", "refused"})
 public record FaultSummary(
         String summary,
-        List<Incident> incidents,
-        long written,
-        long lost,
-        long lies,
-        long refused,
+        @JsonProperty("faults") List<Incident> incidents,
+        @JsonIgnore long written,
+        @JsonProperty("writesLost") long lost,
+        @JsonProperty("liesTold") long lies,
+        @JsonProperty("liesRefused") long refused,
         List<Limit> limits,
         @Nullable String unrecovered,
-        @Nullable TimeCutOff cutOff,
-        @Nullable JobSummary jobs,
-        @Nullable FloodSummary flood) {
+        @JsonInclude(NON_NULL) @Nullable TimeCutOff cutOff,
+        @JsonInclude(NON_NULL) @Nullable JobSummary jobs,
+        @JsonInclude(NON_NULL) @Nullable FloodSummary flood) {
     public FaultSummary {
         incidents = List.copyOf(incidents);
     }

@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.murmur.sim.scenario.Fault;
 
 /**
@@ -9,7 +10,7 @@ import io.murmur.sim.scenario.Fault;
  * @param recoveredRounds rounds from the end of the fault until all live agents had every earlier write and an accurate
  *     roster; otherwise {@link #NOT_RECOVERED} or {@link #NOT_MEASURED}
  */
-public record Incident(Fault fault, int agents, long recoveredRounds) {
+public record Incident(@JsonIgnore Fault fault, int agents, long recoveredRounds) {
     /** The swarm had not recovered by {@code roundsMax}. */
     public static final long NOT_RECOVERED = -1;
 

@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 
@@ -12,6 +13,7 @@ import io.murmur.sim.engine.TimingKind;
  * @param end the stop condition in a tree; a flat swarm stops when every agent has every update
  * @param measuresHeap whether to measure the heap, which takes two full garbage collections
  */
+@JsonIncludeProperties({"seed", "threads"})
 public record Options(long seed, int threads, int shardSize, End end, boolean measuresHeap) {
     /** The stop condition of a run in a tree. */
     public enum End {

@@ -1,5 +1,13 @@
 package io.murmur.sim.run;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.murmur.sim.check.Coverage;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.TimingKind;
@@ -11,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a run.
+ * The result of a run. Its components, in this order, are the fields of the JSON result.
  *
  * @param scenario the scenario's name
  * @param agents the number of initial agents
@@ -34,18 +42,19 @@ import org.jspecify.annotations.Nullable;
  * @param events the number of inputs processed: datagrams, timers and commands
  * @param cpuNanosPerEvent CPU time of all threads per input, including spinning at barriers
  * @param wallSeconds wall-clock time from the first write to the last round
- * @param total the length of the entire run
+ * @param totalSeconds wall-clock time of the entire run
  * @param swarmSeconds the simulated time of {@code elapsedRounds}
+ * @param total the length of the entire run
  * @param runHash a fingerprint of every agent's inputs and final state
  * @param costs the cost of dissemination along the tree, including the rounds after the last update reached all agents;
  *     null in a flat swarm
  * @param growth the cost of forming the tree; null if the scenario has no expectation about groups
- * @param tracing the tracing outcome of every operation
  * @param aftermath the outcome of faults and writes
  * @param load the load of the machines in each second; empty if there are none
  * @param availability what the load cost the swarm; null if there are no machines
  * @param operations the results of gathers, lookups and measurements
  * @param program what the agents' programs did; null if there were none
+ * @param tracing the tracing outcome of every operation
  * @param coverage what the checks of the invariants covered
  * @param checkSeconds the wall-clock time that went into checking invariants and expectations
  * @param violations the violated invariants and expectations
@@ -57,9 +66,9 @@ public record Result(
         int fanout,
         TimingKind timing,
         double loss,
-        Options options,
+        @JsonUnwrapped Options options,
         Reach rounds,
-        Reach nanos,
+        @JsonProperty("millis") Reach nanos,
         Updates updates,
         long elapsedRounds,
         double datagramsPerAgent,
@@ -72,19 +81,22 @@ public record Result(
         long events,
         double cpuNanosPerEvent,
         double wallSeconds,
-        RunTimes total,
+        double totalSeconds,
         double swarmSeconds,
+        @JsonUnwrapped RunTimes total,
         long runHash,
-        @Nullable Costs costs,
-        @Nullable Growth growth,
+        @JsonUnwrapped @Nullable Costs costs,
+        @JsonUnwrapped @Nullable Growth growth,
+        @JsonUnwrapped FaultSummary aftermath,
+        @JsonInclude(NON_EMPTY) List<LoadSample> load,
+        @JsonInclude(NON_NULL) @Nullable Availability availability,
+        @JsonUnwrapped OperationSummary operations,
+        @JsonInclude(NON_NULL) @Nullable ProgramSummary program,
         TracingResult tracing,
-        FaultSummary aftermath,
-        List<LoadSample> load,
-        @Nullable Availability availability,
-        OperationSummary operations,
-        @Nullable ProgramSummary program,
         Coverage coverage,
         double checkSeconds,
+
+        @JsonSerialize(contentUsing = ToStringSerializer.class)
         List<Violation> violations) {
     /** Returns whether every invariant and expectation held. */
     public boolean passed() {

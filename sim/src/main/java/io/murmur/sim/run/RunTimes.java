@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Map;
 
 /**
@@ -8,7 +9,10 @@ import java.util.Map;
  * @param swarmSeconds simulated time
  * @param phaseSeconds the wall-clock time of each phase that occurred, in the order of {@link Phase}
  */
-public record RunTimes(long rounds, double swarmSeconds, Map<Phase, Double> phaseSeconds) {
+public record RunTimes(
+        @JsonProperty("totalRounds") long rounds,
+        @JsonProperty("totalSwarmSeconds") double swarmSeconds,
+        Map<Phase, Double> phaseSeconds) {
     public double wallSeconds() {
         return phaseSeconds.values().stream().mapToDouble(Double::doubleValue).sum();
     }

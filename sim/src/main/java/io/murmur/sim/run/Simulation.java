@@ -441,6 +441,7 @@ public final class Simulation {
         timer.enter(Phase.CHECKS);
         List<Violation> broken = failed ? List.of() : brokenInvariants();
         TracingResult tracing = telemetry.account(swarm.counters().operations());
+        RunTimes total = timer.finish(swarm);
         return new Result(
                 scenario.name(),
                 scenario.agents(),
@@ -463,17 +464,18 @@ public final class Simulation {
                 figures.inputs(),
                 (double) cpuNanos / Math.max(1, figures.inputs()),
                 wallNanos / NANOS,
-                timer.finish(swarm),
+                total.wallSeconds(),
                 elapsed * swarm.plan().settings().gossip().intervalNanos() / NANOS,
+                total,
                 hash,
                 costs,
                 scenario.expectations().groupsWithinRounds() > 0 ? growth : null,
-                tracing,
                 faultSummary(),
                 load.samples(),
                 scenario.machines().isSet() ? watchers.availability().result() : null,
                 answers,
                 program,
+                tracing,
                 checkers.coverage(watchers.sample()),
                 checkNanos / NANOS,
                 withDiscrepancies(broken, found, tracing));
