@@ -5,13 +5,11 @@ import io.murmur.sidecar.cli.authority.CaInitCommand;
 import io.murmur.sidecar.cli.authority.PassportCommands;
 import io.murmur.sidecar.cli.authority.PermitCommand;
 import io.murmur.sidecar.cli.authority.RotateAuthorityCommand;
+import io.murmur.sidecar.cli.base.CommandGroup;
 import io.murmur.sidecar.cli.voting.AttestCommand;
 import io.murmur.sidecar.cli.voting.RollCommand;
 import io.murmur.sidecar.cli.voting.VoterSetCommands;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "ca",
@@ -28,12 +26,4 @@ import picocli.CommandLine.Spec;
             RollCommand.class,
             RotateAuthorityCommand.class
         })
-public final class CaCommand implements Runnable {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "Specify a subcommand.");
-    }
-}
+public final class CaCommand extends CommandGroup {}

@@ -223,7 +223,7 @@ public final class Murmur implements Runnable {
         Output err = Output.to(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         Optional<String> undecoded = ProcessText.decodingError(arguments, System.getenv());
         if (undecoded.isPresent()) {
-            return failed(err, new Failure(Failure.MISUSE, undecoded.get()));
+            return failed(err, Failure.misuse(undecoded.get()));
         }
         return run(Output.standard(), err, true, arguments);
     }
@@ -243,7 +243,7 @@ public final class Murmur implements Runnable {
         } catch (Failure failure) {
             return failed(err, failure);
         } catch (BlsUnavailableException e) {
-            return failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
+            return failed(err, Failure.misuse(String.valueOf(e.getMessage())));
         } catch (OutputException e) {
             return unwritable(err, e);
         } catch (IOException e) {
@@ -281,16 +281,10 @@ public final class Murmur implements Runnable {
                 })
                 .setExecutionExceptionHandler((exception, _, _) -> switch (exception) {
                     case Failure failure -> failed(err, failure);
-                    case BlsUnavailableException e ->
-                        failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
-                    case SwarmFileException e ->
-                        failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
+                    case BlsUnavailableException e -> failed(err, Failure.misuse(String.valueOf(e.getMessage())));
+                    case SwarmFileException e -> failed(err, Failure.misuse(String.valueOf(e.getMessage())));
                     case JsonException e ->
-                        failed(
-                                err,
-                                new Failure(
-                                        Failure.NEGATIVE,
-                                        "the response is not from a Murmur agent: " + e.getMessage()));
+                        failed(err, Failure.negative("the response is not from a Murmur agent: " + e.getMessage()));
                     case OutputException e -> unwritable(err, e);
                     default -> throw exception;
                 });

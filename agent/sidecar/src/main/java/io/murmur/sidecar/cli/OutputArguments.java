@@ -37,7 +37,7 @@ final class OutputArguments {
                         && other.stringValues().stream()
                                 .anyMatch(each ->
                                         isSameFile(each, output.stringValues().getLast()))) {
-                    throw new Failure(Failure.MISUSE, name(output) + " would overwrite the file of " + name(other));
+                    throw Failure.misuse(name(output) + " would overwrite the file of " + name(other));
                 }
             }
         }

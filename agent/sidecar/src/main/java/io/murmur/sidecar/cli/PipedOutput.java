@@ -33,7 +33,7 @@ final class PipedOutput {
             return command.getAsInt();
         }
         if (piped.size() > 1) {
-            throw new Failure(Failure.MISUSE, "only one file can go to standard output");
+            throw Failure.misuse("only one file can go to standard output");
         }
         CommandLine line = root.commandSpec().commandLine();
         StringWriter report = new StringWriter();
@@ -53,7 +53,7 @@ final class PipedOutput {
         String name = OutputArguments.name(argument);
         if (KEPT.contains(parsed.commandSpec().qualifiedName() + " " + name)
                 || argument.paramLabel().equals("DIR")) {
-            throw new Failure(Failure.MISUSE, name + " needs a path, not standard output; for that name, write ./-");
+            throw Failure.misuse(name + " needs a path, not standard output; for that name, write ./-");
         }
         return OutputArguments.isOutput(argument, parsed);
     }

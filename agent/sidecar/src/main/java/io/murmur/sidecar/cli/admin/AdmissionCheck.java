@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -18,7 +17,7 @@ record AdmissionCheck(boolean pairKeys, @Nullable AdmissionDocument admission) {
     static AdmissionCheck of(Client client, HealthDocument health) {
         boolean pairKeys = health.provenSenders();
         try {
-            return new AdmissionCheck(pairKeys, Json.read(client.get("/v1/admission"), AdmissionDocument.class));
+            return new AdmissionCheck(pairKeys, client.get("/v1/admission", AdmissionDocument.class));
         } catch (Failure failure) {
             return new AdmissionCheck(pairKeys, null); // any other cause than a missing route is a finding already
         }

@@ -7,6 +7,7 @@ import io.murmur.config.Setting;
 import io.murmur.config.Tags;
 import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.TextFile;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.feature.enrol.JoinToken;
@@ -24,15 +25,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "agent",
@@ -47,7 +44,7 @@ import picocli.CommandLine.Spec;
             "      --join 127.0.0.1:7946",
             "  murmur agent --config murmur.yaml"
         })
-public final class AgentCommand implements Callable<Integer> {
+public final class AgentCommand extends CliCommand {
     /** The configuration key that each option overrides. */
     public static final Map<String, String> SETTINGS = Map.ofEntries(
             Map.entry("--name", "agent.name"),
@@ -66,9 +63,6 @@ public final class AgentCommand implements Callable<Integer> {
     public static final Set<String> OPTIONS_WITH_VALUE = Stream.concat(
                     Stream.of("-c", "--config"), SETTINGS.keySet().stream())
             .collect(Collectors.toSet());
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = {"-c", "--config"},
@@ -153,22 +147,21 @@ public final class AgentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        CommandLine line = spec.commandLine();
         Map<String, Setting> options = options();
         if (print) {
-            line.getOut().print(template(options));
-            line.getOut().flush();
+            out().print(template(options));
+            out().flush();
             return 0;
         }
         Config config = config(files, options, System.getenv());
         if (check) {
-            line.getOut().println(validate(config));
+            out().println(validate(config));
             return 0;
         }
         if (newIdentity) {
             renewIdentity(config);
         }
-        start(line.getOut(), line.getErr(), files, options, devKey);
+        start(out(), err(), files, options, devKey);
         return 0;
     }
 
@@ -198,18 +191,15 @@ public final class AgentCommand implements Callable<Integer> {
     private void renewIdentity(Config config) {
         String directory = config.store().dataDir();
         if (directory.isEmpty()) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "--new-identity needs a --data-dir: without one, an agent gets a new identity on every start");
         }
         try {
             DiskStore.renewIdentity(Path.of(directory));
         } catch (StoreException e) {
-            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+            throw Failure.misuse(String.valueOf(e.getMessage()));
         }
-        spec.commandLine()
-                .getErr()
-                .println("murmur: the agent in " + directory + " has a new identity; omit --new-identity from now on");
+        warn("the agent in " + directory + " has a new identity; omit --new-identity from now on");
     }
 
     /** Returns the settings given as options, by configuration key. */
@@ -238,11 +228,11 @@ public final class AgentCommand implements Callable<Integer> {
     /** Returns a documented file that is equivalent to the given file and options. */
     private String template(Map<String, Setting> options) throws IOException {
         if (files.size() > 1) {
-            throw new Failure(Failure.MISUSE, "--print-config takes only one --config");
+            throw Failure.misuse("--print-config takes only one --config");
         }
         Path file = files.isEmpty() ? null : files.getFirst();
         if (file != null && Files.notExists(file)) { // the output may be meant to become that file
-            spec.commandLine().getErr().println("murmur: " + file + " does not exist, so these are the defaults");
+            warn(file + " does not exist, so these are the defaults");
             file = null;
         }
         Map<String, String> values = new LinkedHashMap<>();
@@ -260,7 +250,7 @@ public final class AgentCommand implements Callable<Integer> {
                     ConfigTemplate.with(document, values).replace("\nephemeral: false\n", "\n# ephemeral: false\n");
             String printed = template.replaceFirst("(?m)^(  endpoint: .https?://)[^/\\n]*@", "$1");
             if (!printed.equals(template)) {
-                spec.commandLine().getErr().println("murmur: omitting the user and password of telemetry.endpoint");
+                warn("omitting the user and password of telemetry.endpoint");
             }
             return printed;
         } catch (ConfigException e) {
@@ -317,10 +307,9 @@ public final class AgentCommand implements Callable<Integer> {
         boolean keys = !security.keys().isEmpty() || !security.keyFile().isEmpty();
         Map<String, String> ignored = new LinkedHashMap<>(ConfigReader.unknownVariables(System.getenv()));
         ignored.putAll(config.destinations().ignored());
-        ignored.forEach((variable, reason) ->
-                spec.commandLine().getErr().println("murmur: ignoring the variable " + variable + ": " + reason));
+        ignored.forEach((variable, reason) -> warn("ignoring the variable " + variable + ": " + reason));
         try {
-            Preflight.check(config, warning -> spec.commandLine().getErr().println("murmur: " + warning));
+            Preflight.check(config, this::warn);
             if (keys) {
                 Keys.of(config, devKey);
             }

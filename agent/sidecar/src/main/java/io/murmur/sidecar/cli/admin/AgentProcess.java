@@ -153,7 +153,7 @@ public final class AgentProcess {
             sidecar.add(swarmLog.start(sidecar.node(), sidecar.voting().board()::view));
             return sidecar;
         } catch (StoreException | IOException | IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+            throw Failure.misuse(String.valueOf(e.getMessage()));
         }
     }
 

@@ -2,7 +2,6 @@ package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Capacity;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.CapacityDocuments.AmountDocument;
@@ -18,7 +17,7 @@ public record CapacityCheck(CapacityDocument capacity) {
     /** Asks an agent. Empty if it does not respond. */
     public static Optional<CapacityCheck> of(Client client) {
         try {
-            return Optional.of(new CapacityCheck(Json.read(client.get(PATH), CapacityDocument.class)));
+            return Optional.of(new CapacityCheck(client.get(PATH, CapacityDocument.class)));
         } catch (Failure unknown) {
             return Optional.empty();
         }

@@ -42,7 +42,7 @@ public final class CapacityCommand extends ApiCommand {
 
     private String current() {
         if (largeValues != null) {
-            throw new Failure(Failure.MISUSE, "--large-values needs the SIZE for entries too");
+            throw Failure.misuse("--large-values needs the SIZE for entries too");
         }
         return client().get(CapacityCheck.PATH);
     }
@@ -52,7 +52,7 @@ public final class CapacityCommand extends ApiCommand {
         try {
             var _ = change.capacity();
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+            throw Failure.misuse(String.valueOf(e.getMessage()));
         }
         return client().put(CapacityCheck.PATH, Json.text(change).getBytes(StandardCharsets.UTF_8), Map.of());
     }
@@ -61,7 +61,7 @@ public final class CapacityCommand extends ApiCommand {
         try {
             return Size.parse(size).bytes();
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, size + " is not a size: use KiB, MiB or GiB, as in 32MiB");
+            throw Failure.misuse(size + " is not a size: use KiB, MiB or GiB, as in 32MiB");
         }
     }
 }

@@ -40,7 +40,7 @@ public final class DiscardedCommand extends ApiCommand {
     @Override
     public Integer call() {
         if ((restore && drop) || ((restore || drop) && limit != null)) {
-            throw new Failure(Failure.MISUSE, "give only one of --restore, --drop and --limit");
+            throw Failure.misuse("give only one of --restore, --drop and --limit");
         }
         String query = "?prefix=" + Client.escaped(prefix);
         if (!restore && !drop) {
@@ -59,8 +59,7 @@ public final class DiscardedCommand extends ApiCommand {
                         (result, out) -> out.println(result.done() + (restore ? " restored" : " dropped")))
                 .failed();
         if (failed > 0) {
-            throw new Failure(
-                    Failure.NEGATIVE,
+            throw Failure.negative(
                     failed
                             + " could not be restored, and stay saved: the agent is full, or they belong to a counter that is in use again");
         }

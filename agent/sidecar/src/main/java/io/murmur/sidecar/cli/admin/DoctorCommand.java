@@ -158,9 +158,9 @@ public final class DoctorCommand extends ApiCommand {
         try {
             health = Json.read(response, HealthDocument.class);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent; check --api");
+            throw Failure.negative("the response is not from a Murmur agent; check --api");
         }
-        return SwarmCheck.of(client, Json.read(client.get("/v1/version"), VersionDocument.class), health);
+        return SwarmCheck.of(client, client.get("/v1/version", VersionDocument.class), health);
     }
 
     private static SwarmCheck report(SwarmCheck swarm, Client client, List<String> findings) {

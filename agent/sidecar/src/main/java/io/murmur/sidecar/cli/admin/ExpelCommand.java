@@ -61,7 +61,7 @@ public final class ExpelCommand extends RotatingCommand {
     public Integer call() throws IOException, InterruptedException {
         Duration pause = grace();
         if (dryRun && json()) {
-            throw new Failure(Failure.MISUSE, "--dry-run prints no JSON: use `murmur invite enrolled --json`");
+            throw Failure.misuse("--dry-run prints no JSON: use `murmur invite enrolled --json`");
         }
         Expulsion plan = plan(moreTokens.stream().map(Enrolments::tokenId).toList());
         for (String id : plan.ids()) {
@@ -89,7 +89,7 @@ public final class ExpelCommand extends RotatingCommand {
             warn("the token's other ephemeral members end within an hour; new jobs need `murmur invite --ephemeral`");
         }
         if (!plan.doubt().isEmpty()) {
-            throw new Failure(Failure.NEGATIVE, "the machine may have a way back, because " + plan.doubt());
+            throw Failure.negative("the machine may have a way back, because " + plan.doubt());
         }
         return 0;
     }
@@ -112,16 +112,14 @@ public final class ExpelCommand extends RotatingCommand {
     private Admissions readWhole() {
         Admissions known = Enrolments.read(client(), "", coverage -> {
             if (coverage != null && coverage.partial()) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        "cannot tell which agents are live: " + coverage.explanation()
-                                + ". Use `murmur revoke` and `murmur invite delete` for now, and repeat this command"
-                                + " once `murmur doctor` finds no lost group");
+                throw Failure.negative("cannot tell which agents are live: " + coverage.explanation()
+                        + ". Use `murmur revoke` and `murmur invite delete` for now, and repeat this command"
+                        + " once `murmur doctor` finds no lost group");
             }
         });
         String self = self();
         if (known.listed().issuers().stream().noneMatch(issuer -> issuer.id().equals(self))) {
-            throw new Failure(Failure.NEGATIVE, "this agent is not an issuer; `murmur delegate --list` names them");
+            throw Failure.negative("this agent is not an issuer; `murmur delegate --list` names them");
         }
         return known;
     }

@@ -38,8 +38,7 @@ public final class Keys {
             return keyring(swarm, lines(keyFile), "security.keyFile " + security.keyFile());
         }
         if (!devKey) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "an agent needs its swarm's key: set security.keys or security.keyFile (create a key file with"
                             + " `(umask 077; head -c 32 /dev/urandom | base64 > swarm.key)`), or use --dev-key for development");
         }

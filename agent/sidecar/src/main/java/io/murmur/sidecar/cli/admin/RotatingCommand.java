@@ -84,18 +84,16 @@ abstract class RotatingCommand extends ApiCommand {
     }
 
     String self() {
-        return Json.read(client().get("/v1/version"), VersionDocument.class).agentId();
+        return client().get("/v1/version", VersionDocument.class).agentId();
     }
 
     /** Attempts the next step. Returns what it waits for, or the empty string. */
     private String advance(Duration pause) throws InterruptedException {
         List<Integer> own = own(keys("/v1/keys?group=true"));
         if (rotation.isSuperseded(own)) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "another change of keys has replaced the key " + Keyring.formatId(rotation.key())
-                            + ", or the agent could not save it. Unless `murmur keys` shows one new key everywhere,"
-                            + " run this command again");
+            throw Failure.negative("another change of keys has replaced the key " + Keyring.formatId(rotation.key())
+                    + ", or the agent could not save it. Unless `murmur keys` shows one new key everywhere,"
+                    + " run this command again");
         }
         KeyStep step = rotation.next(own);
         String refusal = step == null ? "" : request(step);
@@ -143,7 +141,7 @@ abstract class RotatingCommand extends ApiCommand {
     }
 
     private KeysDocument keys(String path) {
-        return Json.read(client().get(path), KeysDocument.class);
+        return client().get(path, KeysDocument.class);
     }
 
     private static List<Integer> own(KeysDocument keys) {

@@ -37,7 +37,7 @@ record SwarmCheck(
 
     private static @Nullable PathsDocument paths(Client client) {
         try {
-            return Json.read(client.get("/v1/network"), NetworkDocument.class).paths();
+            return client.get("/v1/network", NetworkDocument.class).paths();
         } catch (Failure busy) {
             return null; // the other findings still hold
         }

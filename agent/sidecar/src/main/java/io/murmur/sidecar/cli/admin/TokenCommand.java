@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.admin;
 import io.murmur.config.text.TextFile;
 import io.murmur.disk.DurableFiles;
 import io.murmur.disk.Readers;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.trust.access.AccessRole;
@@ -18,13 +19,10 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "token",
@@ -34,10 +32,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExamples:%n",
         footer = "  murmur token billing write --file murmur.tokens > billing.token")
-public final class TokenCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class TokenCommand extends CliCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The token's owner, such as ada or billing.")
     private String name = "";
 
@@ -79,38 +74,35 @@ public final class TokenCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!Tokens.isValidName(name)) {
-            throw new Failure(Failure.MISUSE, "NAME must be at most 64 letters, digits or any of . _ @ -");
+            throw Failure.misuse("NAME must be at most 64 letters, digits or any of . _ @ -");
         }
         Caller caller = inTeam(new Caller(name, role(), Set.copyOf(serves), Set.copyOf(calls)));
         if (!Tokens.hasValidLimits(caller)) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "--serve and --call need the role write, and each one name of lower-case letters, digits and dashes");
         }
         String token = Tokens.generate(new SecureRandom());
         add((Tokens.line(name, role(), token) + " " + caller.limits()).strip());
-        spec.commandLine()
-                .getErr()
-                .println("murmur: save this token, it will not be shown again; its hash is in " + file);
-        spec.commandLine().getOut().println(token);
+        warn("save this token, it will not be shown again; its hash is in " + file);
+        out().println(token);
         return 0;
     }
 
     private Caller inTeam(Caller caller) {
         if (team == null) {
             if (quota != null) {
-                throw new Failure(Failure.MISUSE, "--quota needs --team");
+                throw Failure.misuse("--quota needs --team");
             }
             return caller;
         }
         try {
             Caller member = caller.inTeam(team, quota == null ? 0 : Team.parseQuota(quota));
             if (!Tokens.hasValidTeam(member)) {
-                throw new Failure(Failure.MISUSE, "--team needs the role read or write, and " + Team.NAME_RULE);
+                throw Failure.misuse("--team needs the role read or write, and " + Team.NAME_RULE);
             }
             return member;
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, "--quota: " + e.getMessage());
+            throw Failure.misuse("--quota: " + e.getMessage());
         }
     }
 
@@ -118,7 +110,7 @@ public final class TokenCommand implements Callable<Integer> {
         try {
             return AccessRole.parse(role);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, "ROLE must be read, write or admin, not " + role);
+            throw Failure.misuse("ROLE must be read, write or admin, not " + role);
         }
     }
 
@@ -136,9 +128,9 @@ public final class TokenCommand implements Callable<Integer> {
             Files.writeString(file, separator + line + "\n", TextFile.charset(content), StandardOpenOption.APPEND);
             DurableFiles.sync(file);
         } catch (FileSystemException e) {
-            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + OutputFile.reason(e));
+            throw Failure.misuse("cannot write " + file + ": " + OutputFile.reason(e));
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+            throw Failure.misuse(String.valueOf(e.getMessage()));
         }
     }
 }

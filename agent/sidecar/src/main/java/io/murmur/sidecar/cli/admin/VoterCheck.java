@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -26,7 +25,7 @@ public record VoterCheck(String line, boolean lost) {
     static @Nullable VoterCheck of(Client client) {
         VotersDocument known;
         try {
-            known = Json.read(client.get("/v1/voters"), VotersDocument.class);
+            known = client.get("/v1/voters", VotersDocument.class);
         } catch (Failure withoutAuthority) {
             return null;
         }

@@ -186,7 +186,7 @@ public final class AggregateCommand extends ApiCommand {
             Finding finding = AggregateProofCheck.check(aggregate).requireName(name);
             String fault = finding.verified() ? mismatch(aggregate, finding.agent()) : finding.reason();
             if (fault != null) {
-                throw new Failure(Failure.NEGATIVE, "NOT PROVED: " + fault);
+                throw Failure.negative("NOT PROVED: " + fault);
             }
             if (json()) {
                 out().println(Json.text(aggregate)); // the response itself may have unknown or repeated fields

@@ -52,7 +52,7 @@ public final class ReportCommand extends ApiCommand {
             return client().get("/v1/reports");
         }
         if (name == null || withdraw == (value != null)) {
-            throw new Failure(Failure.MISUSE, "expected NAME VALUE, or NAME --withdraw");
+            throw Failure.misuse("expected NAME VALUE, or NAME --withdraw");
         }
         String path = AggregateCommand.path(name) + "/value";
         return value == null

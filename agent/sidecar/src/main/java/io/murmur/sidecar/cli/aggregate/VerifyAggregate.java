@@ -1,19 +1,17 @@
 package io.murmur.sidecar.cli.aggregate;
 
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateProofCheck;
 import io.murmur.sidecar.feature.aggregate.AggregateProofCheck.Finding;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "verify",
@@ -21,10 +19,7 @@ import picocli.CommandLine.Spec;
             "Verify the output of `murmur aggregate get --proof --json`, without an agent.",
             "Success means that the listed agents signed these figures, and counted the proven value in them. Exits with 1 otherwise."
         })
-final class VerifyAggregate implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+final class VerifyAggregate extends CliCommand {
     @Parameters(paramLabel = "FILE", description = "The figures with their proof, or - for standard input.")
     private String file = "";
 
@@ -50,7 +45,7 @@ final class VerifyAggregate implements Callable<Integer> {
             finding = Finding.rejected(
                     "the figures were signed by " + finding.steps().getLast().signer());
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (json) {
             out.println(Json.text(finding));
         } else if (finding.verified()) {

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli.authority;
 
 import io.murmur.config.text.Formats;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
@@ -9,7 +8,6 @@ import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.PassportRequest;
-import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,12 +42,8 @@ public final class CaDelegateCommand extends SigningCommand {
         Map<Path, DelegationFile> delegations = new LinkedHashMap<>();
         Table table = new Table("ISSUER", "ID", "PRINCIPAL", "UNTIL", "DELEGATION");
         for (Path file : files) {
-            PassportRequest request = SwarmFile.REQUEST.read(file);
-            if (!request.hasValidSignature(new Hasher())) {
-                throw new Failure(Failure.NEGATIVE, file + " is forged: the agent with this key did not sign it");
-            }
-            Path target = file.resolveSibling(
-                    file.getFileName().toString().replaceFirst("\\.request(\\.txt)?$", "") + ".delegation");
+            PassportRequest request = readRequest(file);
+            Path target = sibling(file, "request", "delegation");
             DelegationFile signed = sign(authority, request, target);
             Delegation delegation = signed.delegation();
             delegations.put(target, signed);
@@ -75,8 +69,7 @@ public final class CaDelegateCommand extends SigningCommand {
         }
         DelegationFile previous = DelegationFile.read(target);
         if (!previous.delegation().issuer().equals(request.key())) {
-            throw new Failure(
-                    Failure.NEGATIVE, target + " is the delegation of another agent and is left unchanged. Move it");
+            throw Failure.negative(target + " is the delegation of another agent and is left unchanged. Move it");
         }
         return options.sign(
                 authority, request.key(), previous.delegation().principal(), null, previous.permit() != null);

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.authority;
 
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
@@ -10,17 +11,11 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 @Command(name = "init", description = "Generate an authority's key pair.")
-public final class CaInitCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class CaInitCommand extends CliCommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
@@ -34,13 +29,11 @@ public final class CaInitCommand implements Callable<Integer> {
         try {
             generate(secret, publicKey);
         } catch (FileAlreadyExistsException e) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    e.getFile()
-                            + " already exists and is left unchanged. For a second authority, choose another directory"
-                            + " with --out");
+            throw Failure.negative(e.getFile()
+                    + " already exists and is left unchanged. For a second authority, choose another directory"
+                    + " with --out");
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         out.println(
                 secret + "  secret: it controls who belongs to the swarm. Keep it offline, with a backup elsewhere.");
         out.println(publicKey + "  for every agent (security.authority), and for anyone who verifies decisions.");

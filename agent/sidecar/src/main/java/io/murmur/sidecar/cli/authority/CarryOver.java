@@ -4,7 +4,6 @@ import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.feature.authority.AuthorityDeletions;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.FormerDocument;
@@ -59,7 +58,7 @@ final class CarryOver {
     /** Carries over what has appeared since the last call. Returns whether there was anything. */
     boolean run() throws IOException, InterruptedException {
         int before = sent.size();
-        FormerDocument listed = Json.read(client.get("/v1/authority/former"), FormerDocument.class);
+        FormerDocument listed = client.get("/v1/authority/former", FormerDocument.class);
         // Revocations come first, so that no agent is admitted under the new authority without them.
         carry(
                 "revocations",

@@ -75,7 +75,7 @@ public final class DelegateCommand extends ApiCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if ((list && retired != null) || ((list || retired != null) && !(files.isEmpty() && members.isEmpty()))) {
-            throw new Failure(Failure.MISUSE, "--retire or --list cannot be combined with another action");
+            throw Failure.misuse("--retire or --list cannot be combined with another action");
         }
         if (!list) {
             options.validate();
@@ -126,7 +126,7 @@ public final class DelegateCommand extends ApiCommand {
             all.addAll(delegations.renewAll(this::warn));
         }
         if (all.isEmpty()) {
-            throw new Failure(Failure.NEGATIVE, "no live issuer has a valid delegation: name one with --member");
+            throw Failure.negative("no live issuer has a valid delegation: name one with --member");
         }
         return all;
     }

@@ -47,14 +47,13 @@ final class DelegationOptions {
 
     void validate() {
         if (days < 1 || days > Delegation.DAYS_MAX) {
-            throw new Failure(Failure.MISUSE, "--days must be from 1 to " + Delegation.DAYS_MAX);
+            throw Failure.misuse("--days must be from 1 to " + Delegation.DAYS_MAX);
         }
         if (passportDays != null && (passportDays < PASSPORT_DAYS_MIN || passportDays > Delegation.DAYS_MAX)) {
-            throw new Failure(
-                    Failure.MISUSE, "--passport-days must be from " + PASSPORT_DAYS_MIN + " to " + Delegation.DAYS_MAX);
+            throw Failure.misuse("--passport-days must be from " + PASSPORT_DAYS_MIN + " to " + Delegation.DAYS_MAX);
         }
         if (principal != null && principal.getBytes(StandardCharsets.UTF_8).length > Passport.PRINCIPAL_BYTES_MAX) {
-            throw new Failure(Failure.MISUSE, "--principal has more than " + Passport.PRINCIPAL_BYTES_MAX + " bytes");
+            throw Failure.misuse("--principal has more than " + Passport.PRINCIPAL_BYTES_MAX + " bytes");
         }
     }
 

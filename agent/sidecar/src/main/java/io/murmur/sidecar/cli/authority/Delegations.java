@@ -3,7 +3,6 @@ package io.murmur.sidecar.cli.authority;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -51,7 +50,7 @@ public final class Delegations {
 
     /** Returns the issuers whose delegations are valid. */
     public static IssuersDocument issuers(Client client) {
-        return Json.read(client.get("/v1/issuers"), IssuersDocument.class);
+        return client.get("/v1/issuers", IssuersDocument.class);
     }
 
     /**
@@ -101,10 +100,8 @@ public final class Delegations {
     private Delegation verified(IssuerDocument issuer) throws SwarmFileException {
         Delegation delegation = SwarmFile.DELEGATION.parse(issuer.delegation());
         if (trusted.stream().noneMatch(key -> delegation.isSignedBy(key, new VoteSignatures(), new Hasher()))) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "the delegation of issuer " + Display.line(issuer.id())
-                            + " is not signed with this authority's key");
+            throw Failure.negative("the delegation of issuer " + Display.line(issuer.id())
+                    + " is not signed with this authority's key");
         }
         return delegation;
     }
@@ -135,7 +132,7 @@ public final class Delegations {
                 return;
             }
             if (System.nanoTime() - deadlineNanos >= 0) {
-                throw new Failure(Failure.NEGATIVE, String.join(", ", missing) + " did not confirm " + what);
+                throw Failure.negative(String.join(", ", missing) + " did not confirm " + what);
             }
             Thread.sleep(POLL);
         }

@@ -4,7 +4,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.enrol.Enrolments;
@@ -27,7 +26,7 @@ public final class Members {
     public static long id(Client client, String member) throws SwarmFileException {
         if (member.equals("self")) {
             return OwnerKey.idOf(SwarmFile.REQUEST
-                    .parse(Json.read(client.get(RequestCommand.PATH), PassportRequestDocument.class)
+                    .parse(client.get(RequestCommand.PATH, PassportRequestDocument.class)
                             .request())
                     .key());
         }
@@ -43,10 +42,8 @@ public final class Members {
     private static void requireWhole(Client client, String name, @Nullable CoverageDocument coverage) {
         if (coverage != null
                 && coverage.partial()
-                && !name.equals(Json.read(client.get("/v1/version"), VersionDocument.class)
-                        .agentName())) {
-            throw new Failure(
-                    Failure.NEGATIVE,
+                && !name.equals(client.get("/v1/version", VersionDocument.class).agentName())) {
+            throw Failure.negative(
                     "specify the member by id, because the search by name is partial: " + coverage.explanation());
         }
     }
@@ -54,23 +51,20 @@ public final class Members {
     /** Fetches the public key of a running, lasting member. The id is a hash of it, so the agent cannot substitute another. */
     public static Bytes key(Client client, long id) {
         String hex = Encodings.hex(id);
-        if (Json.read(client.get("/v1/members?id=" + hex), MembersDocument.class).members().stream()
+        if (client.get("/v1/members?id=" + hex, MembersDocument.class).members().stream()
                 .anyMatch(member -> member.id().equals(hex) && member.isEphemeral())) {
-            throw new Failure(
-                    Failure.NEGATIVE, "member " + hex + " is ephemeral, so it cannot vote or issue passports");
+            throw Failure.negative("member " + hex + " is ephemeral, so it cannot vote or issue passports");
         }
         Bytes key;
         try {
             key = Bytes.of(Base64.getDecoder()
-                    .decode(Json.read(client.get("/v1/member-keys/" + hex), MemberKeyDocument.class)
+                    .decode(client.get("/v1/member-keys/" + hex, MemberKeyDocument.class)
                             .key()));
         } catch (Failure e) {
-            throw e.is("not-found")
-                    ? new Failure(Failure.NEGATIVE, "member " + hex + " does not respond; see `murmur members`")
-                    : e;
+            throw e.is("not-found") ? Failure.negative("member " + hex + " does not respond; see `murmur members`") : e;
         }
         if (key.length() != OwnerKey.PUBLIC_BYTES || OwnerKey.idOf(key) != id) {
-            throw new Failure(Failure.NEGATIVE, "the agent returned a key that is not that of member " + hex);
+            throw Failure.negative("the agent returned a key that is not that of member " + hex);
         }
         return key;
     }

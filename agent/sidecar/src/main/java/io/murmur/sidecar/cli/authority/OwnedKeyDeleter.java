@@ -4,7 +4,6 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.feature.authority.AuthorityDeletions;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
@@ -25,7 +24,7 @@ public record OwnedKeyDeleter(Client client, Authority authority) {
         int deleted = 0;
         String after = "";
         while (after != null) {
-            EntriesDocument page = Json.read(client.get("/v1/entries?" + query + after), EntriesDocument.class);
+            EntriesDocument page = client.get("/v1/entries?" + query + after, EntriesDocument.class);
             List<Entry> tombstones = new ArrayList<>();
             for (EntryDocument entry : page.entries()) {
                 byte[] key = entry.key() != null

@@ -2,7 +2,6 @@ package io.murmur.sidecar.cli.authority;
 
 import io.murmur.config.text.Formats;
 import io.murmur.protocol.identity.Passport;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -152,20 +151,14 @@ public final class PassportCommands {
         }
 
         private static Application read(Path file) throws SwarmFileException {
-            PassportRequest request = SwarmFile.REQUEST.read(file);
-            if (!request.hasValidSignature(new Hasher())) {
-                throw new Failure(Failure.NEGATIVE, file + " is forged: the agent with this key did not sign it");
-            }
-            Path passportFile = file.resolveSibling(
-                    file.getFileName().toString().replaceFirst("\\.request(\\.txt)?$", "") + ".passport");
+            PassportRequest request = readRequest(file);
+            Path passportFile = sibling(file, "request", "passport");
             Passport previous = Files.exists(passportFile)
                     ? SwarmFile.CREDENTIAL.read(passportFile).passport()
                     : null;
             if (previous != null && !previous.key().equals(request.key())) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        passportFile + " is the passport of another agent and is left unchanged. Move it, or rename "
-                                + file);
+                throw Failure.negative(passportFile
+                        + " is the passport of another agent and is left unchanged. Move it, or rename " + file);
             }
             return new Application(request, passportFile, previous);
         }
@@ -211,7 +204,7 @@ public final class PassportCommands {
                 Credential credential = SwarmFile.CREDENTIAL.read(file);
                 // An expired passport can be revoked too, because a voter keeps its vote after expiry.
                 if (!authority.hasSigned(credential)) {
-                    throw new Failure(Failure.NEGATIVE, file + " is not signed by this authority");
+                    throw Failure.negative(file + " is not signed by this authority");
                 }
                 passports.put(revocationFile(file), credential.passport());
                 if (isIssuer(file, credential)) {
@@ -261,17 +254,12 @@ public final class PassportCommands {
         /** An issuer has issued its own passport, or `murmur ca delegate` has left its delegation next to it. */
         private static boolean isIssuer(Path file, Credential credential) {
             return credential.issuers().contains(credential.passport().key())
-                    || Files.exists(sibling(file, ".delegation"));
+                    || Files.exists(sibling(file, "passport", "delegation"));
         }
 
         /** Returns the path of a passport's revocation. */
         public static Path revocationFile(Path passport) {
-            return sibling(passport, ".revocation");
-        }
-
-        private static Path sibling(Path passport, String suffix) {
-            return passport.resolveSibling(
-                    passport.getFileName().toString().replaceFirst("\\.passport(\\.txt)?$", "") + suffix);
+            return sibling(passport, "passport", "revocation");
         }
     }
 }

@@ -53,7 +53,7 @@ public final class RevokeCommand extends ApiCommand {
     @Override
     public Integer call() throws IOException {
         if (files.isEmpty() && members.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "specify a revocation's FILE, or a --member");
+            throw Failure.misuse("specify a revocation's FILE, or a --member");
         }
         // Prepare all first, so that a mistyped name leaves nothing half done.
         List<byte[]> all =

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli.authority;
 
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -98,8 +97,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
         Bytes former = old != null ? old.publicKey() : SwarmFile.AUTHORITY.read(Objects.requireNonNull(formerFile));
         boolean isFirst = trusted().getFirst().equals(former);
         if (isFirst && old == null) {
-            throw new Failure(
-                    Failure.NEGATIVE,
+            throw Failure.negative(
                     "the old key is still the current one. Pass its secret key with --key, or put the new public key"
                             + " before it in security.authority at every agent");
         }
@@ -137,33 +135,27 @@ public final class RotateAuthorityCommand extends ApiCommand {
             try {
                 CaInitCommand.generate(newFile, publicKey);
             } catch (FileAlreadyExistsException e) {
-                throw new Failure(
-                        Failure.NEGATIVE, e.getFile() + " already exists and is left unchanged: choose another --new");
+                throw Failure.negative(e.getFile() + " already exists and is left unchanged: choose another --new");
             }
             say("wrote " + newFile + ", which is secret: keep it offline, with a backup. Verifiers need " + publicKey);
         }
         if (Files.notExists(newFile)) {
-            throw new Failure(
-                    Failure.MISUSE,
-                    "there is no key " + newFile
-                            + ", and a replacement has begun: pass its new key with --new. The agent" + " trusts "
-                            + keys.stream().map(RotateAuthorityCommand::id).collect(Collectors.joining(" and ")));
+            throw Failure.misuse("there is no key " + newFile
+                    + ", and a replacement has begun: pass its new key with --new. The agent" + " trusts "
+                    + keys.stream().map(RotateAuthorityCommand::id).collect(Collectors.joining(" and ")));
         }
         Authority successor = SigningCommand.authority(newFile);
         Bytes next = successor.publicKey();
         if (next.equals(former)) {
-            throw new Failure(Failure.MISUSE, "the new key is the old one");
+            throw Failure.misuse("the new key is the old one");
         }
         if (keys.size() > AuthorityPlan.KEYS_MAX) {
-            throw new Failure(
-                    Failure.NEGATIVE, "the agent trusts more than two keys: remove the others from security.authority");
+            throw Failure.negative("the agent trusts more than two keys: remove the others from security.authority");
         }
         if (!isFirst && !(keys.getFirst().equals(next) && List.of(next, former).containsAll(keys))) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "the agent trusts "
-                            + keys.stream().map(RotateAuthorityCommand::id).collect(Collectors.joining(" and "))
-                            + ", but the old key is " + id(former) + " and the new one " + id(next));
+            throw Failure.negative("the agent trusts "
+                    + keys.stream().map(RotateAuthorityCommand::id).collect(Collectors.joining(" and "))
+                    + ", but the old key is " + id(former) + " and the new one " + id(next));
         }
         return successor;
     }
@@ -173,7 +165,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
         Path keys = formerFile(old.publicKey(), ".pub");
         Path list = formerFile(old.publicKey(), ".revocations");
         OutputFile.write(keys, old.publicKeys());
-        RevocationsDocument revocations = Json.read(client().get("/v1/revocations"), RevocationsDocument.class);
+        RevocationsDocument revocations = client().get("/v1/revocations", RevocationsDocument.class);
         OutputFile.write(list, revocations.file());
         say("saved " + keys + " and " + list);
     }
@@ -196,7 +188,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
 
     /** Says who may be behind a partition; empty if nobody is. */
     private String absent() {
-        RevocationsDocument list = Json.read(client().get("/v1/revocations"), RevocationsDocument.class);
+        RevocationsDocument list = client().get("/v1/revocations", RevocationsDocument.class);
         Set<String> removed = new HashSet<>(list.retiredIds());
         list.revocations().stream().filter(each -> !each.renewed()).forEach(each -> removed.add(each.agentId()));
         String dead = new MemberPages(client(), "&status=dead", Duration.ZERO)
@@ -283,14 +275,13 @@ public final class RotateAuthorityCommand extends ApiCommand {
                 .mapToInt(set -> survives.test(set) ? set.agents() : -set.agents())
                 .sum();
         if (lead <= 0) {
-            throw new Failure(
-                    Failure.NEGATIVE, "not even --force cuts off half of the live agents or more: " + obstacle);
+            throw Failure.negative("not even --force cuts off half of the live agents or more: " + obstacle);
         }
         warn("going on despite: " + Display.line(obstacle));
     }
 
     private AuthorityDocument swarm() {
-        return Json.read(client().get("/v1/authority"), AuthorityDocument.class);
+        return client().get("/v1/authority", AuthorityDocument.class);
     }
 
     /** Returns the live agents that lag behind, as {@code lag} describes them, or that the count is partial. */
@@ -310,7 +301,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
 
     /** Returns the keys that the agent trusts, the current one first. */
     private List<Bytes> trusted() {
-        return Json.read(client().get("/v1/authority?group=true"), AuthorityDocument.class).keys().stream()
+        return client().get("/v1/authority?group=true", AuthorityDocument.class).keys().stream()
                 .map(key -> Bytes.of(HexFormat.of().parseHex(key)))
                 .toList();
     }

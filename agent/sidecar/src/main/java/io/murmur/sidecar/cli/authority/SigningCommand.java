@@ -1,42 +1,30 @@
 package io.murmur.sidecar.cli.authority;
 
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The base of the {@code murmur ca} subcommands that need the authority's secret key. */
-public abstract class SigningCommand implements Callable<Integer> {
+public abstract class SigningCommand extends CliCommand {
     public static final String KEY_FILE = "authority.key";
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
             description = "The authority's secret key (default: ./" + KEY_FILE + ").")
     private Path file = Path.of(KEY_FILE);
-
-    protected PrintWriter out() {
-        return spec.commandLine().getOut();
-    }
-
-    protected ParameterException usageError(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
 
     protected Authority authority() throws IOException {
         return authority(file);
@@ -53,12 +41,26 @@ public abstract class SigningCommand implements Callable<Integer> {
 
     private static OwnerKey key(Path file) throws IOException {
         if (Files.notExists(file)) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "there is no key " + file
                             + ": pass the key from `murmur init` or `murmur ca init` with --key. By default, init writes ~/.murmur/swarm/authority.key");
         }
         InputFile.requirePrivate(file);
         return SwarmFile.AUTHORITY_KEY.read(file);
+    }
+
+    /** Reads an agent's request, and verifies that the agent signed it. */
+    static PassportRequest readRequest(Path file) throws SwarmFileException {
+        PassportRequest request = SwarmFile.REQUEST.read(file);
+        if (!request.hasValidSignature(new Hasher())) {
+            throw Failure.negative(file + " is forged: the agent with this key did not sign it");
+        }
+        return request;
+    }
+
+    /** Returns the file beside one of a kind, such as {@code ada.passport} beside {@code ada.request.txt}. */
+    static Path sibling(Path file, String kind, String otherKind) {
+        String name = file.getFileName().toString().replaceFirst("\\." + kind + "(\\.txt)?$", "");
+        return file.resolveSibling(name + "." + otherKind);
     }
 }

@@ -7,18 +7,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The base class of commands that call a running agent's API. */
-public abstract class ApiCommand implements Callable<Integer> {
+public abstract class ApiCommand extends CliCommand {
     static final String DEFAULT_ADDRESS = "http://127.0.0.1:7947";
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--api",
@@ -70,7 +64,7 @@ public abstract class ApiCommand implements Callable<Integer> {
 
     public Client client() {
         if (api.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--api")) {
-            throw new Failure(Failure.MISUSE, "--api is empty");
+            throw Failure.misuse("--api is empty");
         }
         return client(api);
     }
@@ -138,7 +132,7 @@ public abstract class ApiCommand implements Callable<Integer> {
         }
         String token = new InputFile(tokenFile.toString()).text().strip();
         if (token.isEmpty()) { // a request without a token may have a wider role
-            throw new Failure(Failure.MISUSE, "--token-file has no token");
+            throw Failure.misuse("--token-file has no token");
         }
         return token;
     }
@@ -147,8 +141,9 @@ public abstract class ApiCommand implements Callable<Integer> {
         return json;
     }
 
+    @Override
     public Output out() {
-        return (Output) spec.commandLine().getOut();
+        return (Output) super.out();
     }
 
     /** Prints a line of progress at once, unless the output is JSON. */
@@ -186,11 +181,6 @@ public abstract class ApiCommand implements Callable<Integer> {
         if (next != null && !json) {
             warn("there are more; continue with --after " + next);
         }
-    }
-
-    /** Prints a remark on standard error, so that standard output holds only the result. */
-    public void warn(String remark) {
-        spec.commandLine().getErr().println("murmur: " + remark);
     }
 
     /** Reads a file to send to the agent unchanged. */

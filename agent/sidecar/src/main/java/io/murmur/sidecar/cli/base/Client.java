@@ -60,8 +60,7 @@ public final class Client {
         this.base = address.replaceFirst("/$", "").replaceFirst("^(https?://[^/]*)/v1$", "$1");
         this.transport = ApiTransport.to(base, authorities);
         if (token.chars().anyMatch(character -> character <= ' ')) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "a token cannot contain whitespace; is this the agent's tokens file rather than your token?");
         }
         this.token = token;
@@ -116,6 +115,11 @@ public final class Client {
 
     public byte[] bytes(String path) {
         return requireSuccess(send("GET", path, null, Map.of("Accept", "application/octet-stream"), FETCH_TIMEOUT));
+    }
+
+    /** Sends a GET, and parses the response. */
+    public <T> T get(String path, Class<T> type) {
+        return Json.read(get(path), type);
     }
 
     /** Sends a GET that the agent may block for up to {@code wait}. */
@@ -247,8 +251,7 @@ public final class Client {
         } catch (IOException e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "invalid API address " + base + ", expected http://host:port, https://host:port or unix:FILE");
         }
     }
@@ -256,8 +259,7 @@ public final class Client {
     /** Returns a client for the same agent's Unix socket, or null if this user may not use it. */
     private @Nullable Client throughSocket() {
         try {
-            String socket =
-                    isLocal() ? Json.read(get(ACCESS), AccessDocument.class).socket() : null;
+            String socket = isLocal() ? get(ACCESS, AccessDocument.class).socket() : null;
             Client owner = socket == null || !new File(socket).canWrite()
                     ? null
                     : new Client(SocketTransport.SCHEME + socket, "", "");
@@ -279,7 +281,7 @@ public final class Client {
     }
 
     private String agentId() {
-        return Json.read(get(VERSION), VersionDocument.class).agentId();
+        return get(VERSION, VersionDocument.class).agentId();
     }
 
     private byte[] read(Response response) {
@@ -304,8 +306,7 @@ public final class Client {
 
     private Failure failure(int status, byte[] body) {
         if (status == 401) {
-            return new Failure(
-                    Failure.NEGATIVE,
+            return Failure.negative(
                     token.isEmpty()
                             ? "the API requires a token: set MURMUR_TOKEN or use --token-file. The agent's user needs none"
                                     + " on its api.socket, such as --api unix:$HOME/.murmur/swarm/data/api.sock"
@@ -323,7 +324,7 @@ public final class Client {
     private static Failure unexpected(int status) {
         String line = "unexpected HTTP status " + status + "; is this a Murmur agent?";
         return status < 500
-                ? new Failure(Failure.NEGATIVE, line)
+                ? Failure.negative(line)
                 : new Failure(Failure.UNREACHABLE, line + " A write may have been applied");
     }
 
@@ -331,7 +332,7 @@ public final class Client {
         return switch (cause) {
             case SocketTimeoutException _, ClosedChannelException _ -> // a Unix socket is closed on timeout
                 new Failure(Failure.UNREACHABLE, "timed out waiting for the agent at " + base);
-            case AccessDeniedException _ -> new Failure(Failure.NEGATIVE, "permission denied: " + base);
+            case AccessDeniedException _ -> Failure.negative("permission denied: " + base);
             case SSLException _ ->
                 new Failure(
                         Failure.UNREACHABLE,

@@ -53,6 +53,16 @@ public final class Failure extends RuntimeException {
         this.type = type;
     }
 
+    /** Returns a failure with the code {@link #NEGATIVE}. */
+    public static Failure negative(String message) {
+        return new Failure(NEGATIVE, message);
+    }
+
+    /** Returns a failure with the code {@link #MISUSE}. */
+    public static Failure misuse(String message) {
+        return new Failure(MISUSE, message);
+    }
+
     /** Returns the failure for an invalid configuration, given one error on each line. */
     public static Failure ofConfiguration(String errors) {
         return new Failure(MISUSE, "invalid configuration\n" + errors, type(CONFIGURATION));

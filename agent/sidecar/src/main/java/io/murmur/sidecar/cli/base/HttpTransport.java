@@ -90,8 +90,7 @@ final class HttpTransport implements ApiTransport {
         try {
             return TrustedCertificates.fromFile(authorities).getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
-            throw new Failure(
-                    Failure.MISUSE, "cannot load the CA certificates in " + authorities + ": " + e.getMessage());
+            throw Failure.misuse("cannot load the CA certificates in " + authorities + ": " + e.getMessage());
         }
     }
 }

@@ -50,8 +50,7 @@ public record InputFile(String name) {
         String home = System.getenv().getOrDefault("HOME", "");
         Path ofAccount = Path.of(System.getProperty("user.home")); // "?" for a user without an account
         if (home.isEmpty() && !ofAccount.isAbsolute()) {
-            throw new Failure(
-                    Failure.MISUSE, "this user has no home directory: set HOME, or name the path with an option");
+            throw Failure.misuse("this user has no home directory: set HOME, or name the path with an option");
         }
         return home.isEmpty() ? ofAccount : Path.of(home);
     }
@@ -73,7 +72,7 @@ public record InputFile(String name) {
                 line.write(next);
             }
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read standard input: " + reason(e));
+            throw Failure.misuse("cannot read standard input: " + reason(e));
         }
         return line.toString(StandardCharsets.UTF_8);
     }
@@ -92,7 +91,7 @@ public record InputFile(String name) {
         try (InputStream file = name.equals("-") ? null : Files.newInputStream(path(name))) {
             return TextFile.bytes(file == null ? System.in : file, file == null ? 0 : Files.size(path(name)), bytesMax);
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + this + ": " + reason(e));
+            throw Failure.misuse("cannot read " + this + ": " + reason(e));
         }
     }
 
@@ -100,7 +99,7 @@ public record InputFile(String name) {
     private byte[] proofBytes() {
         byte[] bytes = head(PROOF_BYTES_MAX + 1);
         if (bytes.length > PROOF_BYTES_MAX) {
-            throw new Failure(Failure.MISUSE, this + " is too large to be a proof");
+            throw Failure.misuse(this + " is too large to be a proof");
         }
         return bytes;
     }
@@ -114,7 +113,7 @@ public record InputFile(String name) {
         try {
             return added == null ? Json.readStrictly(proofBytes(), type) : Json.readStrictly(proofBytes(), type, added);
         } catch (JsonException e) {
-            throw new Failure(Failure.MISUSE, this + " is damaged, or is not this kind of proof: " + e.getMessage());
+            throw Failure.misuse(this + " is damaged, or is not this kind of proof: " + e.getMessage());
         }
     }
 
@@ -123,7 +122,7 @@ public record InputFile(String name) {
         try (InputStream file = name.equals("-") ? null : Files.newInputStream(path(name))) {
             return (file == null ? System.in : file).readNBytes(length);
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + this + ": " + reason(e));
+            throw Failure.misuse("cannot read " + this + ": " + reason(e));
         }
     }
 
@@ -138,7 +137,7 @@ public record InputFile(String name) {
             (pipe == null ? System.in : pipe).transferTo(Channels.newOutputStream(copy));
             return copy;
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot copy " + this + " to TMPDIR, " + folder + ": " + reason(e));
+            throw Failure.misuse("cannot copy " + this + " to TMPDIR, " + folder + ": " + reason(e));
         }
     }
 
@@ -147,7 +146,7 @@ public record InputFile(String name) {
         try {
             return TextFile.decode(bytes());
         } catch (EncodingException e) {
-            throw new Failure(Failure.MISUSE, e.about(this));
+            throw Failure.misuse(e.about(this));
         }
     }
 
@@ -156,7 +155,7 @@ public record InputFile(String name) {
         try {
             return Json.readStrictly(json, type);
         } catch (JsonException e) {
-            throw new Failure(Failure.MISUSE, source + ": " + e.getMessage());
+            throw Failure.misuse(source + ": " + e.getMessage());
         }
     }
 
@@ -175,7 +174,7 @@ public record InputFile(String name) {
     public static void requirePrivate(Path file) throws IOException {
         String problem = SecretFile.permissionError(file);
         if (!problem.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "the key file " + problem);
+            throw Failure.misuse("the key file " + problem);
         }
     }
 

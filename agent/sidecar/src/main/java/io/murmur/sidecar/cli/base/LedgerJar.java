@@ -32,8 +32,7 @@ public final class LedgerJar {
         load();
         // The AOT cache has the class even without its jar, so look for the file.
         if (Platform.CURRENT.loadsCode() && LedgerJar.class.getClassLoader().getResource(CONTENT) == null) {
-            throw new Failure(
-                    Failure.MISUSE, "the ledger needs lib/ledger.jar, which is missing or damaged; reinstall Murmur");
+            throw Failure.misuse("the ledger needs lib/ledger.jar, which is missing or damaged; reinstall Murmur");
         }
     }
 }

@@ -13,7 +13,7 @@ public final class OutputFile {
         try {
             Files.writeString(file, text);
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + reason(e));
+            throw Failure.misuse("cannot write " + file + ": " + reason(e));
         }
     }
 

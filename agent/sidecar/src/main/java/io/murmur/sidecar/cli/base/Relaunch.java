@@ -87,6 +87,6 @@ public final class Relaunch {
             }
             Libc.call("execv", argv.get(ADDRESS, 0).address(), argv.address());
         }
-        throw new Failure(Failure.MISUSE, "cannot execute " + words.getFirst());
+        throw Failure.misuse("cannot execute " + words.getFirst());
     }
 }

@@ -16,7 +16,7 @@ public final class SlimImage {
     /** Fails in the slim image, and does nothing elsewhere. */
     public static void refuse(String part) {
         if (System.getProperty(FULL_IMAGE) != null) {
-            throw new Failure(Failure.MISUSE, missing(part));
+            throw Failure.misuse(missing(part));
         }
     }
 

@@ -36,7 +36,7 @@ public final class StepTimeout {
         try {
             return Duration.ofNanos(ConfigDuration.parse(value).nanos());
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, message);
+            throw Failure.misuse(message);
         }
     }
 
@@ -53,7 +53,7 @@ public final class StepTimeout {
     public void await(ApiCommand command, String advice, Attempt attempt) throws IOException, InterruptedException {
         String obstacle = obstacleAfterWaiting(command, attempt);
         if (!obstacle.isEmpty()) {
-            throw new Failure(Failure.NEGATIVE, "not finished after " + timeout + ": " + obstacle + ". " + advice);
+            throw Failure.negative("not finished after " + timeout + ": " + obstacle + ". " + advice);
         }
     }
 

@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.demo;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.CommandTrace;
 import io.murmur.sidecar.feature.log.Console;
@@ -21,15 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Runs five agents in this process, over real sockets. They have no disk, and only the first has an API. */
 @Command(
@@ -39,15 +37,12 @@ import picocli.CommandLine.Spec;
             "Run a swarm of five agents on this machine.",
             "Shows membership, gossip with the trace of a write, failure detection and a proof that verifies offline. That proof stays in TMPDIR."
         })
-public final class DemoCommand implements Callable<Integer> {
+public final class DemoCommand extends CliCommand {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve");
     private static final int VICTIM = 3;
     private static final String KEY = "greeting";
     private static final String VALUE = "hello, swarm";
     private static final long TIMEOUT_SECONDS = 20;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     private final List<Sidecar> agents = new ArrayList<>();
     private final List<DemoObserver> observers = new ArrayList<>();
@@ -55,7 +50,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Config.Log log = new Config.Log(Config.LogFormat.PLAIN, Config.LogLevel.ERROR);
-        try (Console _ = Console.install(spec.commandLine().getErr(), log)) {
+        try (Console _ = Console.install(err(), log)) {
             join();
             write();
             crash();
@@ -148,6 +143,6 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private void print(String line) {
-        spec.commandLine().getOut().println(line);
+        out().println(line);
     }
 }

@@ -94,8 +94,8 @@ final class DemoProof {
     }
 
     private static ProofReport verify(Path file, Path authority) throws IOException, NotProvedException {
-        ProofPolicy policy =
-                new ProofPolicy(SwarmFile.AUTHORITY.readAll(authority), List.of(), null, SIGNERS, null, null);
+        ProofPolicy policy = new ProofPolicy(
+                SwarmFile.AUTHORITY.readAll(authority), List.of(), null, SIGNERS, null, null, List.of());
         return ProofReport.of(Files.readAllBytes(file), policy, System.currentTimeMillis(), new VoteSignatures());
     }
 

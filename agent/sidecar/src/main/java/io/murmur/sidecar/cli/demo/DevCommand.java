@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.demo;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.cli.base.Table;
@@ -13,7 +14,6 @@ import io.murmur.sidecar.feature.log.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -23,10 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Runs a {@link DevSwarm} as the main task of this process. */
 @Command(
@@ -38,13 +36,10 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur dev", "  murmur dev --observe", "  murmur dev 10 --port 0 --json"})
-public final class DevCommand implements Callable<Integer> {
+public final class DevCommand extends CliCommand {
     private static final int PORT_MAX = 65_535;
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             arity = "0..1",
@@ -116,10 +111,8 @@ public final class DevCommand implements Callable<Integer> {
     private void checkSize() {
         int max = LocalAgents.NAMES.size();
         if (size < 1 || size > max) {
-            throw new Failure(
-                    Failure.MISUSE,
-                    "the number of agents must be 1 to " + max + ", not " + size
-                            + (size > max ? "; `murmur sim` runs larger swarms" : ""));
+            throw Failure.misuse("the number of agents must be 1 to " + max + ", not " + size
+                    + (size > max ? "; `murmur sim` runs larger swarms" : ""));
         }
     }
 
@@ -127,23 +120,21 @@ public final class DevCommand implements Callable<Integer> {
         try {
             return ConfigDuration.parse(timeout).nanos();
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, "--timeout: " + e.getMessage());
+            throw Failure.misuse("--timeout: " + e.getMessage());
         }
     }
 
     private void checkPorts() {
         int max = PORT_MAX - size + 1;
         if (port < 0 || port > max) {
-            throw new Failure(Failure.MISUSE, "--port must be 0 to " + max + ", not " + port);
+            throw Failure.misuse("--port must be 0 to " + max + ", not " + port);
         }
         for (int each = port; port != 0 && each < port + size; each++) {
             try {
                 Loopback.requireFree(each);
             } catch (IOException e) {
-                throw new Failure(
-                        Failure.MISUSE,
-                        "cannot listen on port " + each + " (" + e.getMessage()
-                                + "); choose another with --port, or free ones with --port 0");
+                throw Failure.misuse("cannot listen on port " + each + " (" + e.getMessage()
+                        + "); choose another with --port, or free ones with --port 0");
             }
         }
     }
@@ -153,7 +144,7 @@ public final class DevCommand implements Callable<Integer> {
         try {
             swarm.prepare();
         } catch (IOException e) {
-            throw new Failure(Failure.NEGATIVE, "cannot prepare the viewer of the dashboards: " + e);
+            throw Failure.negative("cannot prepare the viewer of the dashboards: " + e);
         }
     }
 
@@ -161,7 +152,7 @@ public final class DevCommand implements Callable<Integer> {
         try {
             return new DevSwarm(size, port, System.getenv(), observe, line -> err().println("murmur: " + line));
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot create the temporary directory " + e.getMessage());
+            throw Failure.misuse("cannot create the temporary directory " + e.getMessage());
         }
     }
 
@@ -174,14 +165,11 @@ public final class DevCommand implements Callable<Integer> {
                 return start.get(Math.min(leftNanos, PROGRESS_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
             } catch (ExecutionException e) {
                 Throwable cause = e.getCause();
-                throw new Failure(
-                        Failure.NEGATIVE, cause instanceof IOException ? "" + cause.getMessage() : "" + cause);
+                throw Failure.negative(cause instanceof IOException ? "" + cause.getMessage() : "" + cause);
             } catch (TimeoutException e) {
                 if (leftNanos <= PROGRESS_INTERVAL.toNanos()) {
-                    throw new Failure(
-                            Failure.NEGATIVE,
-                            "timed out after " + timeout + " waiting for " + swarm.waitingFor()
-                                    + "; use fewer agents, or a longer --timeout");
+                    throw Failure.negative("timed out after " + timeout + " waiting for " + swarm.waitingFor()
+                            + "; use fewer agents, or a longer --timeout");
                 }
                 err().println("waiting for " + swarm.waitingFor() + " ...");
             }
@@ -201,7 +189,7 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private void print(SwarmDocument swarm) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (json) {
             out.println(Json.text(swarm));
             return;
@@ -232,9 +220,5 @@ public final class DevCommand implements Callable<Integer> {
         if (url != null) {
             out.println(label + url);
         }
-    }
-
-    private PrintWriter err() {
-        return spec.commandLine().getErr();
     }
 }

@@ -4,13 +4,13 @@ import io.murmur.config.Config;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.exchange.ExchangeAudit;
 import io.murmur.ledger.exchange.TradingFloor;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.feature.log.Console;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -18,10 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Trades on the ledger's example state machine while shard leaders are stopped in turn, then audits the books. */
 @Command(
@@ -30,11 +27,8 @@ import picocli.CommandLine.Spec;
             "Run a stock exchange on a ledger of nine agents while its leaders fail.",
             "Trades 15 symbols, stops the shard leaders in turn, then audits the books."
         })
-final class ExchangeCommand implements Callable<Integer> {
+final class ExchangeCommand extends CliCommand {
     private static final int TURN_SECONDS = 3;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(names = "--seconds", paramLabel = "N", description = "How long to trade (default: 20).")
     private int seconds = 20;
@@ -52,10 +46,9 @@ final class ExchangeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LedgerJar.require();
         if (seconds < 1 || rate < 1) {
-            throw new ParameterException(spec.commandLine(), "--seconds and --rate must be at least 1.");
+            throw usageError("--seconds and --rate must be at least 1.");
         }
-        try (Console _ = Console.install(
-                        spec.commandLine().getErr(), new Config.Log(Config.LogFormat.PLAIN, Config.LogLevel.ERROR));
+        try (Console _ = Console.install(err(), new Config.Log(Config.LogFormat.PLAIN, Config.LogLevel.ERROR));
                 ExchangeAgents agents = new ExchangeAgents()) {
             Runtime.getRuntime().addShutdownHook(new Thread(agents::close));
             bootstrap(agents);
@@ -141,6 +134,6 @@ final class ExchangeCommand implements Callable<Integer> {
     }
 
     private void print(String line) {
-        spec.commandLine().getOut().println(line.stripTrailing());
+        out().println(line.stripTrailing());
     }
 }

@@ -49,8 +49,7 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
                 .limit(NAMESAKES_MAX)
                 .map(each -> each.getKey() + " (" + each.getValue() + ")")
                 .collect(Collectors.joining(", "));
-        throw new Failure(
-                Failure.NEGATIVE,
+        throw Failure.negative(
                 found.isEmpty()
                         ? "no member has the " + (byId ? "id " : "name ") + agent + "; see `murmur members`"
                                 + hintIfNone
@@ -151,7 +150,7 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
                 return held.isRetirement() ? held : authority.retire(held, lastMillis);
             }
         }
-        throw new Failure(Failure.NEGATIVE, "agent " + id + " is no issuer; see `murmur delegate --list`");
+        throw Failure.negative("agent " + id + " is no issuer; see `murmur delegate --list`");
     }
 
     /** Returns the command that retires an issuer, for a message. */

@@ -2,7 +2,6 @@ package io.murmur.sidecar.cli.enrol;
 
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.GatherParameters;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -50,7 +49,7 @@ public final class Enrolments {
 
     /** Reads only the issuers, which needs no admin role. */
     public static Admissions issuers(Client client) {
-        IssuersDocument listed = orElse(() -> Json.read(client.get("/v1/issuers"), IssuersDocument.class), NO_ISSUERS);
+        IssuersDocument listed = orElse(() -> client.get("/v1/issuers", IssuersDocument.class), NO_ISSUERS);
         return new Admissions(List.of(), listed, NO_LOG);
     }
 
@@ -61,7 +60,7 @@ public final class Enrolments {
     /** Returns the tokens, not deleted, whose enrolments a full log has dropped. There are none without the admin role. */
     public static List<String> incompleteTokens(Client client) {
         try {
-            JoinTokensDocument known = Json.read(client.get("/v1/join-tokens"), JoinTokensDocument.class);
+            JoinTokensDocument known = client.get("/v1/join-tokens", JoinTokensDocument.class);
             List<String> ids = Objects.requireNonNullElse(log(client).incompleteTokenIds(), List.of());
             return known.tokens().stream()
                     .map(JoinTokenDocument::id)
@@ -89,7 +88,7 @@ public final class Enrolments {
     }
 
     static EnrolmentsDocument log(Client client) {
-        return Json.read(client.get("/v1/enrolments"), EnrolmentsDocument.class);
+        return client.get("/v1/enrolments", EnrolmentsDocument.class);
     }
 
     /** Returns the names in the log by agent id. There are none without the admin role. */
@@ -133,7 +132,7 @@ public final class Enrolments {
     /** Returns the id of a join token. A token given by mistake must not reach a log. */
     public static String tokenId(String text) {
         if (!text.matches("\\p{XDigit}{16}")) {
-            throw new Failure(Failure.MISUSE, "ID must be 16 hexadecimal digits; see `murmur invite list`");
+            throw Failure.misuse("ID must be 16 hexadecimal digits; see `murmur invite list`");
         }
         return text.toLowerCase(Locale.ROOT);
     }

@@ -42,10 +42,8 @@ public final class Expulsion {
         for (String agent : agents) {
             String id = before.find(agent, " and `murmur invite enrolled`");
             if (kept.contains(id)) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        "agent " + id + " is an issuer or was one, so its agents would be cut off."
-                                + " If it is compromised, first run `murmur revoke --force --member " + id + "`");
+                throw Failure.negative("agent " + id + " is an issuer or was one, so its agents would be cut off."
+                        + " If it is compromised, first run `murmur revoke --force --member " + id + "`");
             }
             ids.add(id);
             tokens.addAll(before.tokensOf(id));
@@ -61,7 +59,7 @@ public final class Expulsion {
         }
         for (String id : trusted) {
             if (before.tokensOf(id).isEmpty()) {
-                throw new Failure(Failure.MISUSE, "--keep: `murmur invite enrolled` lists no id " + id);
+                throw Failure.misuse("--keep: `murmur invite enrolled` lists no id " + id);
             }
         }
         kept.addAll(trusted);

@@ -128,7 +128,7 @@ public final class InviteCommand extends ApiCommand {
 
     private String forTeam(String name) {
         if (uses != null || ephemeral) {
-            throw new Failure(Failure.MISUSE, "--team cannot go with --uses or --ephemeral");
+            throw Failure.misuse("--team cannot go with --uses or --ephemeral");
         }
         return "/v1/teams/" + Client.escaped(name) + "/tokens?force=" + force + Client.parameter("quota", quota)
                 + Client.repeated("call", calls) + Client.repeated("serve", serves);
@@ -136,10 +136,10 @@ public final class InviteCommand extends ApiCommand {
 
     private String forMembers() {
         if (quota != null || force || !calls.isEmpty() || !serves.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "--quota, --call, --serve and --force need --team");
+            throw Failure.misuse("--quota, --call, --serve and --force need --team");
         }
         if (uses != null && !uses.matches("unlimited|[-+]?\\d+")) {
-            throw new Failure(Failure.MISUSE, "--uses must be a number, or unlimited");
+            throw Failure.misuse("--uses must be a number, or unlimited");
         }
         return PATH + "?uses=" + Client.escaped(Objects.requireNonNullElse(uses, ephemeral ? "unlimited" : "1"))
                 + (ephemeral ? "&ephemeral=true" : "");

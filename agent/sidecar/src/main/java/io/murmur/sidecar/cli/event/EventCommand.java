@@ -46,14 +46,13 @@ public final class EventCommand extends ApiCommand {
     public Integer call() throws IOException {
         if (watch) {
             if (payload != null || !filter.parameters().isEmpty()) {
-                throw new Failure(Failure.MISUSE, "--watch cannot be used with TEXT, --zone or --where");
+                throw Failure.misuse("--watch cannot be used with TEXT, --zone or --where");
             }
             follow(count == null ? Long.MAX_VALUE : count);
             return 0;
         }
         if (name == null || count != null) {
-            throw new Failure(
-                    Failure.MISUSE, name == null ? "event needs a NAME, or --watch" : "--count needs --watch");
+            throw Failure.misuse(name == null ? "event needs a NAME, or --watch" : "--count needs --watch");
         }
         String path = "/v1/events/" + Client.escaped(name) + filter.parameters().replaceFirst("&", "?");
         byte[] body = (payload == null ? "" : payload).getBytes(StandardCharsets.UTF_8);

@@ -33,7 +33,7 @@ public final class BatchCommand extends ApiCommand {
     public Integer call() {
         List<WantedChange> changes = changes(new InputFile(file));
         if (changes.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "the batch is empty: expected one JSON change per line");
+            throw Failure.misuse("the batch is empty: expected one JSON change per line");
         }
         show(
                 client().post("/v1/entries", Json.bytes(new ChangesDocument(changes))),
@@ -50,7 +50,7 @@ public final class BatchCommand extends ApiCommand {
         if (text.stripLeading().startsWith("[")) {
             List<WantedChange> changes = Arrays.asList(InputFile.parse(input, text, WantedChange[].class));
             if (changes.contains(null)) {
-                throw new Failure(Failure.MISUSE, input + ": [" + changes.indexOf(null) + "] must be an object");
+                throw Failure.misuse(input + ": [" + changes.indexOf(null) + "] must be an object");
             }
             return changes;
         }

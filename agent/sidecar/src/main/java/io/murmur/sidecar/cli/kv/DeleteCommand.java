@@ -65,14 +65,14 @@ public final class DeleteCommand extends ApiCommand {
     @Override
     public Integer call() throws IOException {
         if ((key == null) == prefixes.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "delete needs either a KEY or --prefix");
+            throw Failure.misuse("delete needs either a KEY or --prefix");
         }
         String name = key;
         if (name != null && authorityKey == null) {
             return missing.run(this, () -> delete(name));
         }
         if (version != null || !copies.parameter().isEmpty()) {
-            throw new Failure(Failure.MISUSE, "--prefix and --key cannot be used with --if-match or --copies");
+            throw Failure.misuse("--prefix and --key cannot be used with --if-match or --copies");
         }
         String query = scope.parameter()
                 + writers.parameter()
@@ -85,7 +85,7 @@ public final class DeleteCommand extends ApiCommand {
 
     private int deleteAsAuthority(String query, Path file) throws IOException {
         if (!writers.isOwned()) {
-            throw new Failure(Failure.MISUSE, "--key needs --writers, because any agent may delete other keys");
+            throw Failure.misuse("--key needs --writers, because any agent may delete other keys");
         }
         byte[] only = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
         return new OwnedKeyDeleter(client(), SigningCommand.authority(file))

@@ -32,8 +32,7 @@ record ExportFile(InputFile input, FileChannel content) {
     End read(BiConsumer<Integer, ExportLine> visitor) throws IOException {
         byte[] mark = Channels.newInputStream(content.position(0)).readNBytes(2);
         if (Arrays.equals(mark, GZIP)) {
-            throw new Failure(
-                    Failure.MISUSE, input + " is compressed with gzip: run `gunzip -c FILE | murmur import -`");
+            throw Failure.misuse(input + " is compressed with gzip: run `gunzip -c FILE | murmur import -`");
         }
         // A decoder that throws does so while it reads ahead, which would name the wrong line. JSON has no raw zero.
         var decoder = TextFile.charset(mark).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
@@ -57,7 +56,7 @@ record ExportFile(InputFile input, FileChannel content) {
                 visitor.accept(lines.getLineNumber(), line.checked());
             }
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, input + ":" + Math.max(1, lines.getLineNumber()) + ": " + e.getMessage());
+            throw Failure.misuse(input + ":" + Math.max(1, lines.getLineNumber()) + ": " + e.getMessage());
         }
     }
 

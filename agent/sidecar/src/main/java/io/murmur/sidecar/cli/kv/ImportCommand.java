@@ -43,7 +43,7 @@ public final class ImportCommand extends TransferCommand {
             String partial = export.read((_, _) -> {}).partial();
             HealthDocument health = Json.read(send(Client::health), HealthDocument.class);
             if (!health.ready()) {
-                throw new Failure(Failure.NEGATIVE, "the agent is not ready; `murmur health` says why");
+                throw Failure.negative("the agent is not ready; `murmur health` says why");
             }
             copies = Math.clamp(health.members(), 1, 128);
             export.read(this::add);
@@ -53,7 +53,7 @@ public final class ImportCommand extends TransferCommand {
             warn(partial == null ? summary : summary + "; the export was partial: " + partial);
             return 0;
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + input + ": " + InputFile.reason(e));
+            throw Failure.misuse("cannot read " + input + ": " + InputFile.reason(e));
         }
     }
 

@@ -17,7 +17,7 @@ final class OwnerOptions extends WritersOptions {
     String chosen() {
         String writers = super.chosen();
         if (owner != null && writers != null) {
-            throw new Failure(Failure.MISUSE, "--of cannot be used with --writers");
+            throw Failure.misuse("--of cannot be used with --writers");
         }
         return owner == null ? writers : owner;
     }

@@ -148,8 +148,7 @@ public final class ProofCommand extends ApiCommand {
 
     private void requestSigned() throws NotProvedException {
         if (verify || root != null || scope.scope() != Scope.SWARM) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "a signed proof needs a key of scope swarm, and takes no --verify or --root: check its file with `murmur verify`");
         }
         String response = client().get(
@@ -193,7 +192,8 @@ public final class ProofCommand extends ApiCommand {
         requireKey(proof.scope(), proof.key());
         try {
             if (trusted != null) {
-                new ProofPolicy(List.of(), List.of(), trusted, 1, null, null).requireRoot(List.of(proof.root()));
+                new ProofPolicy(List.of(), List.of(), trusted, 1, null, null, List.of())
+                        .requireRoot(List.of(proof.root()));
             }
         } catch (NotProvedException e) {
             if (!json()) {

@@ -68,7 +68,7 @@ public final class PutCommand extends TransferCommand {
 
     private byte[] content() {
         if ((value == null) == (file == null)) {
-            throw new Failure(Failure.MISUSE, "put needs either a VALUE or --file");
+            throw Failure.misuse("put needs either a VALUE or --file");
         }
         return value != null ? value.getBytes(StandardCharsets.UTF_8) : new InputFile(String.valueOf(file)).value();
     }

@@ -130,8 +130,7 @@ public final class VerifyProof {
     private @Nullable String expectedKey() {
         List<Writer> owners = writers == null ? List.of() : identities("--writers", writers);
         if (owners.size() > (key == null ? 0 : OwnedName.WRITERS_MAX)) {
-            throw new Failure(
-                    Failure.MISUSE, "--writers needs --key, and at most " + OwnedName.WRITERS_MAX + " identities");
+            throw Failure.misuse("--writers needs --key, and at most " + OwnedName.WRITERS_MAX + " identities");
         }
         byte[] name = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
         return name == null
@@ -187,21 +186,19 @@ public final class VerifyProof {
     private ProofPolicy policy(List<Bytes> authorities, List<RevocationList> revocations) {
         List<Writer> trusted = identities == null ? List.of() : identities("--signer", String.join(",", identities));
         if (signers == null && trusted.isEmpty() && !authorities.isEmpty()) {
-            throw new Failure(Failure.MISUSE, SAY_SIGNERS);
+            throw Failure.misuse(SAY_SIGNERS);
         }
         int required = Objects.requireNonNullElse(signers, Math.max(1, trusted.size()));
         if (required < 1 || required > SignedProof.SIGNERS_MAX) {
-            throw new Failure(Failure.MISUSE, "--signers must be 1 to " + SignedProof.SIGNERS_MAX);
+            throw Failure.misuse("--signers must be 1 to " + SignedProof.SIGNERS_MAX);
         }
         Hash trustedRoot = root == null ? null : parse("--root", root, Hash::parse);
         Duration age = maxAge == null ? null : StepTimeout.duration("--max-age", maxAge);
         try {
             return new ProofPolicy(authorities, trusted, trustedRoot, required, age, swarm, revocations);
         } catch (IllegalArgumentException e) {
-            throw new Failure(
-                    Failure.MISUSE,
-                    e.getMessage()
-                            + " with --authority or --signer. --root alone covers the entry, but no signer, time or swarm");
+            throw Failure.misuse(e.getMessage()
+                    + " with --authority or --signer. --root alone covers the entry, but no signer, time or swarm");
         }
     }
 
@@ -209,7 +206,7 @@ public final class VerifyProof {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, option + ": " + e.getMessage());
+            throw Failure.misuse(option + ": " + e.getMessage());
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.kv;
 
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
@@ -82,7 +81,7 @@ final class WriterNames {
     }
 
     private MembersDocument read(String query) {
-        MembersDocument page = Json.read(client.get("/v1/members" + query), MembersDocument.class);
+        MembersDocument page = client.get("/v1/members" + query, MembersDocument.class);
         page.members().forEach(member -> members.put(member.id(), member));
         return page;
     }

@@ -90,10 +90,8 @@ public final class CounterCommand extends ValueCommand {
                 return; // absence cannot be proved
             }
             if (found.proofs() != null && found.proofs().size() < found.parts()) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        "NOT PROVED: a response holds only " + found.proofs().size() + " of the " + found.parts()
-                                + " parts");
+                throw Failure.negative("NOT PROVED: a response holds only "
+                        + found.proofs().size() + " of the " + found.parts() + " parts");
             }
             proofs.check(
                     ValueKind.COUNTER,

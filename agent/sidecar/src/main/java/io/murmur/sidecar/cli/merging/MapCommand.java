@@ -91,7 +91,7 @@ public final class MapCommand extends ValueCommand {
         @Override
         public Integer call() {
             if ((value == null) == (file == null)) {
-                throw new Failure(Failure.MISUSE, "map put needs either a VALUE or --file");
+                throw Failure.misuse("map put needs either a VALUE or --file");
             }
             byte[] body = value != null
                     ? value.getBytes(StandardCharsets.UTF_8)

@@ -72,7 +72,7 @@ public final class ProofOptions {
             ProofCheck.Finding finding =
                     ProofCheck.check(Scope.SWARM, part.entry().keyBytes(), proof.proof(), proof.entry(), under);
             if (!finding.holds()) {
-                throw new Failure(Failure.NEGATIVE, finding.message());
+                throw Failure.negative(finding.message());
             }
             unsigned |= part.entry().sealLength() == 0;
             require(UnsignedProof.isPresentUnder(proof, under)
@@ -170,13 +170,11 @@ public final class ProofOptions {
         try {
             return Hash.parse(root == null ? String.valueOf(proof.root()) : root);
         } catch (IllegalArgumentException e) {
-            throw root == null
-                    ? notProved("the root is malformed")
-                    : new Failure(Failure.MISUSE, "--root: " + e.getMessage());
+            throw root == null ? notProved("the root is malformed") : Failure.misuse("--root: " + e.getMessage());
         }
     }
 
     private static Failure notProved(String reason) {
-        return new Failure(Failure.NEGATIVE, "NOT PROVED: " + reason);
+        return Failure.negative("NOT PROVED: " + reason);
     }
 }

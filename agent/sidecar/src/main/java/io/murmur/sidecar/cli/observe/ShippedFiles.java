@@ -29,7 +29,7 @@ record ShippedFiles(Path collector, Path rules, Path dashboards, Path viewer) {
     void require() {
         for (Path file : List.of(collector, rules, dashboards, viewer)) {
             if (!Files.exists(file)) {
-                throw new Failure(Failure.MISUSE, "--observe needs " + file + ", which is missing; reinstall Murmur");
+                throw Failure.misuse("--observe needs " + file + ", which is missing; reinstall Murmur");
             }
         }
     }

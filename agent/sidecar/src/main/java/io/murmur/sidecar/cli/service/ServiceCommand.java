@@ -198,7 +198,7 @@ public final class ServiceCommand extends ApiCommand {
         @Override
         public Integer call() {
             if (check == null && (every != null || within != null)) {
-                throw new Failure(Failure.MISUSE, "--every and --within need a --check");
+                throw Failure.misuse("--every and --within need a --check");
             }
             String path = "/v1/services/" + Client.escaped(service.name);
             Map<String, String> headers = new HashMap<>(Map.of(REPLACED, ""));
@@ -242,7 +242,7 @@ public final class ServiceCommand extends ApiCommand {
                 Map<String, String> parsed = Tags.parse(Tags.join(tags)).values();
                 return new RegistrationDocument(port, service.id, address, parsed, healthCheck);
             } catch (IllegalArgumentException e) {
-                throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+                throw Failure.misuse(String.valueOf(e.getMessage()));
             }
         }
     }
@@ -312,7 +312,7 @@ public final class ServiceCommand extends ApiCommand {
             warnIfPartial(found.coverage());
             boolean none = found.instances().isEmpty() && found.next() == null;
             if (none && !json()) {
-                throw new Failure(Failure.NEGATIVE, "no healthy instance found; `murmur service` lists all services");
+                throw Failure.negative("no healthy instance found; `murmur service` lists all services");
             }
             show(response, InstancesDocument.class, (instances, out) -> {
                 printInstances(instances, out);

@@ -33,7 +33,7 @@ public final class TagCommand extends ApiCommand {
     public Integer call() {
         for (String tag : tags) {
             if (tag.indexOf('=') < 1) {
-                throw new Failure(Failure.MISUSE, "a tag must have the form NAME=VALUE: " + tag);
+                throw Failure.misuse("a tag must have the form NAME=VALUE: " + tag);
             }
         }
         for (String tag : tags) {

@@ -25,7 +25,7 @@ record FirstAddresses(List<HostPort> seeds, String advertise) {
     static FirstAddresses of(List<String> options, Config.Agent agent, Links links) throws IOException {
         int port = agent.bind().port();
         if (options.isEmpty() && port == 0) {
-            throw new Failure(Failure.MISUSE, "--bind needs a fixed port, because the token contains it");
+            throw Failure.misuse("--bind needs a fixed port, because the token contains it");
         }
         int defaultPort = port == 0 ? SetupCommand.GOSSIP_PORT : port;
         if (!agent.advertise().isEmpty()) {
@@ -78,8 +78,7 @@ record FirstAddresses(List<HostPort> seeds, String advertise) {
         List<HostPort> all = SetupCommand.parse(
                 "--address", String.join(",", options), text -> TokenAddresses.parse(text, defaultPort));
         if (all.size() > JoinToken.SEEDS_MAX) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "a token holds at most " + JoinToken.SEEDS_MAX + " addresses; a name may resolve to more");
         }
         return all;

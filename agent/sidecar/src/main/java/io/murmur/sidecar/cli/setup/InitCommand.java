@@ -103,14 +103,11 @@ public final class InitCommand extends SetupCommand {
         }
         Home home = home();
         if (home.hasAgent()) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    home.data() + " belongs to a swarm and is left unchanged. To start its agent: "
-                            + restart(home, List.of()));
+            throw Failure.negative(home.data() + " belongs to a swarm and is left unchanged. To start its agent: "
+                    + restart(home, List.of()));
         }
         if (voters < 0 || voters > Epoch.VOTERS_MAX || (voters > 0 && !isStarting())) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "--voters must be from 1 to " + Epoch.VOTERS_MAX + ", and cannot be combined with --no-start");
         }
         Map<String, String> chosen = chosen();
@@ -121,7 +118,7 @@ public final class InitCommand extends SetupCommand {
         String name = Node.name(config);
         if (config.ledger().enabled() && config.ledger().founders().isEmpty()) {
             if (name.contains(",")) {
-                throw new Failure(Failure.MISUSE, "--name: the founder of a ledger cannot have a comma in its name");
+                throw Failure.misuse("--name: the founder of a ledger cannot have a comma in its name");
             }
             chosen.put("agent.name", name);
             chosen.put("ledger.founders", name);
@@ -160,18 +157,17 @@ public final class InitCommand extends SetupCommand {
     private void writeSecret(Path directory, int issuers, InitialCapacity initial)
             throws IOException, ConfigException, InterruptedException {
         if (addresses.isEmpty() || voters > 0 || issuers < 1 || issuers > ISSUERS_MAX) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "--secret needs --address and 1 to " + ISSUERS_MAX + " --issuers, and appoints no --voters");
         }
         Path keyFile = key == null ? Path.of("authority.key") : key;
         if (Files.exists(directory)) {
-            throw new Failure(Failure.NEGATIVE, directory + " exists and is left unchanged: choose a new directory");
+            throw Failure.negative(directory + " exists and is left unchanged: choose a new directory");
         }
         if (keyFile.toAbsolutePath()
                 .normalize()
                 .startsWith(directory.toAbsolutePath().normalize())) {
-            throw new Failure(Failure.MISUSE, "--key must be outside of " + directory + ", because it stays offline");
+            throw Failure.misuse("--key must be outside of " + directory + ", because it stays offline");
         }
         List<HostPort> seeds = TokenAddresses.resolveInterfaces(FirstAddresses.parse(addresses, GOSSIP_PORT));
         NewSwarm swarm = new NewSwarm(NewSwarm.UNNAMED, seeds, returnWithin(), null);
@@ -202,8 +198,7 @@ public final class InitCommand extends SetupCommand {
         try {
             SwarmFile.AUTHORITY_KEY.createPrivate(file, swarm.authorityKey());
         } catch (FileAlreadyExistsException e) {
-            throw new Failure(
-                    Failure.NEGATIVE,
+            throw Failure.negative(
                     file + " belongs to a swarm and is left unchanged: move it away, or choose another --key");
         }
         try {
@@ -227,7 +222,7 @@ public final class InitCommand extends SetupCommand {
     private Duration returnWithin() {
         Duration within = duration("--return-within", returnWithin);
         if (within.compareTo(Duration.ofDays(Delegation.DAYS_MAX)) > 0) {
-            throw new Failure(Failure.MISUSE, "--return-within must be at most " + Delegation.DAYS_MAX + "d");
+            throw Failure.misuse("--return-within must be at most " + Delegation.DAYS_MAX + "d");
         }
         return within;
     }

@@ -68,7 +68,7 @@ final class PackagedService {
                         .start()
                         .waitFor()
                 != 0) {
-            throw new Failure(Failure.NEGATIVE, "cannot " + verb + " the service; see `journalctl -u murmur`");
+            throw Failure.negative("cannot " + verb + " the service; see `journalctl -u murmur`");
         }
     }
 }

@@ -41,7 +41,7 @@ public final class CountCommand extends ApiCommand {
     @Override
     public Integer call() throws InterruptedException {
         if (within != null && key.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "--within requires --key");
+            throw Failure.misuse("--within requires --key");
         }
         String path = "/v1/count" + (key.isEmpty() ? "" : "/" + Client.escaped(key))
                 + (within == null ? "" : "?within=" + Client.escaped(within));

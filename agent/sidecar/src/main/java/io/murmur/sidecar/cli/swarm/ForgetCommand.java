@@ -83,13 +83,11 @@ public final class ForgetCommand extends ApiCommand {
         List<MemberDocument> dead =
                 found.stream().filter(MemberDocument::isDead).toList();
         if (found.isEmpty()) {
-            throw new Failure(
-                    Failure.NEGATIVE, "no member has the name, id or address " + selector + "; see `murmur members`");
+            throw Failure.negative("no member has the name, id or address " + selector + "; see `murmur members`");
         }
         if (dead.size() > 1) {
             List<String> ids = dead.stream().map(MemberDocument::id).toList();
-            throw new Failure(
-                    Failure.NEGATIVE,
+            throw Failure.negative(
                     "several dead members match " + selector + "; specify one by id: " + String.join(", ", ids));
         }
         return dead.isEmpty() ? found.getFirst() : dead.getFirst();

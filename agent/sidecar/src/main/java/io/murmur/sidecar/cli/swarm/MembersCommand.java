@@ -67,7 +67,7 @@ public final class MembersCommand extends ApiCommand {
     @Override
     public Integer call() {
         if (limit != null && limit < 1) {
-            throw new Failure(Failure.MISUSE, "--limit must be at least 1");
+            throw Failure.misuse("--limit must be at least 1");
         }
         String parameters = Client.repeated("where", where)
                 + (name == null ? "" : "&name=" + Client.escaped(name))

@@ -40,10 +40,10 @@ final class Dialer {
         try {
             proxy = url.isEmpty() ? null : new URI(url.contains("://") ? url : "http://" + url).parseServerAuthority();
         } catch (URISyntaxException e) {
-            throw new Failure(Failure.MISUSE, "HTTPS_PROXY is no URL: " + e.getReason()); // it may have a password
+            throw Failure.misuse("HTTPS_PROXY is no URL: " + e.getReason()); // it may have a password
         }
         if (proxy != null && (!"http".equalsIgnoreCase(proxy.getScheme()) || proxy.getHost() == null)) {
-            throw new Failure(Failure.MISUSE, "HTTPS_PROXY must have the form http://[USER:PASSWORD@]HOST:PORT");
+            throw Failure.misuse("HTTPS_PROXY must have the form http://[USER:PASSWORD@]HOST:PORT");
         }
     }
 

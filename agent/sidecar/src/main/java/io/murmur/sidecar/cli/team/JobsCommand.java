@@ -126,7 +126,7 @@ public final class JobsCommand extends ApiCommand {
         @Override
         public Integer call() {
             if ((job == null) == (team == null) || (purge && team == null)) {
-                throw new Failure(Failure.MISUSE, "specify either JOB, or --team with or without --purge");
+                throw Failure.misuse("specify either JOB, or --team with or without --purge");
             }
             String path = team == null
                     ? "/v1/jobs/" + Client.escaped(Objects.requireNonNull(job))

@@ -29,7 +29,7 @@ public record TeamJob(JoinToken token, @Nullable String name, List<HostPort> see
                 ? AgentName.unique(ThreadLocalRandom.current().nextLong()).replaceAll("[^\\w.@-]", "-")
                 : name;
         if (!Tokens.isValidName(own)) {
-            throw new Failure(Failure.MISUSE, "--name: a job's name has at most 64 letters, digits or any of . _ @ -");
+            throw Failure.misuse("--name: a job's name has at most 64 letters, digits or any of . _ @ -");
         }
         try (SignalQueue signals = SignalQueue.open();
                 Tunnel tunnel = new Tunnel(token, own, seeds, System.getenv(), log)) {
@@ -40,8 +40,7 @@ public record TeamJob(JoinToken token, @Nullable String name, List<HostPort> see
                     return signal.get().exitCode();
                 }
                 if (tunnel.stop().isPresent()) {
-                    throw new Failure(
-                            Failure.NEGATIVE,
+                    throw Failure.negative(
                             "the job is refused: " + tunnel.stop().get());
                 }
                 if (!job.timeout().isZero()

@@ -46,7 +46,7 @@ public final class TraceCommand extends ApiCommand {
         }
         String trace = id.strip().replaceFirst("^\\p{XDigit}{2}-(\\p{XDigit}{32})-.*", "$1");
         if (!trace.matches("\\p{XDigit}{32}")) {
-            throw new Failure(Failure.MISUSE, "a trace id has 32 hexadecimal digits; `murmur trace` lists recent ones");
+            throw Failure.misuse("a trace id has 32 hexadecimal digits; `murmur trace` lists recent ones");
         }
         if (json()) {
             printOtlp(CommandTrace.get(client(), "/" + trace));

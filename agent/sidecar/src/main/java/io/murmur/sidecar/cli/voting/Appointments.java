@@ -51,20 +51,17 @@ public final class Appointments {
             throws SwarmFileException {
         List<Long> ids = members.stream().distinct().toList();
         if (ids.isEmpty() || ids.size() > Epoch.VOTERS_MAX) {
-            throw new Failure(
-                    Failure.MISUSE, "a swarm has 1 to " + Epoch.VOTERS_MAX + " voters, and these are " + ids.size());
+            throw Failure.misuse("a swarm has 1 to " + Epoch.VOTERS_MAX + " voters, and these are " + ids.size());
         }
-        VotersDocument current = Json.read(client.get("/v1/voters"), VotersDocument.class);
+        VotersDocument current = client.get("/v1/voters", VotersDocument.class);
         if (replace != (current.epoch() != null)) {
-            throw new Failure(
-                    Failure.NEGATIVE,
+            throw Failure.negative(
                     replace
                             ? "this agent knows no voters to replace; for the first voters, omit --replace"
                             : "the swarm has voters; to replace them all with these, repeat with --replace");
         }
         if (replace && !Boolean.TRUE.equals(current.hasQuorum())) {
-            throw new Failure(
-                    Failure.NEGATIVE,
+            throw Failure.negative(
                     "the reachable voters hold no quorum, so they cannot hand over. Restart or reconnect the others"
                             + " (`murmur voters`). If they are gone for good, see \"After a lost quorum\" in"
                             + " docs/guides/voting.md");
@@ -82,23 +79,22 @@ public final class Appointments {
     /** An existing revocation would not affect the new voter set. */
     private static void requireUnrevoked(Client client, List<Long> ids) {
         List<String> named = ids.stream().map(Encodings::hex).toList();
-        for (var revocation : Json.read(client.get("/v1/revocations"), RevocationsDocument.class)
-                .revocations()) {
+        for (var revocation :
+                client.get("/v1/revocations", RevocationsDocument.class).revocations()) {
             if (named.contains(revocation.agentId()) && !revocation.renewed()) {
-                throw new Failure(Failure.NEGATIVE, "member " + revocation.agentId() + " is revoked: leave it out");
+                throw Failure.negative("member " + revocation.agentId() + " is revoked: leave it out");
             }
         }
     }
 
     private static Epoch previous(Client client, Authority authority) throws SwarmFileException {
-        String text = Json.read(client.get("/v1/epoch"), TrailDocument.class).appointed();
+        String text = client.get("/v1/epoch", TrailDocument.class).appointed();
         if (text == null) {
-            throw new Failure(
-                    Failure.NEGATIVE, "this agent does not have the appointment of the voters: try another one");
+            throw Failure.negative("this agent does not have the appointment of the voters: try another one");
         }
         SignedEpoch previous = SwarmFile.FOUNDING.parse(text);
         if (!authority.hasSigned(previous)) {
-            throw new Failure(Failure.NEGATIVE, "the current voters were not appointed with this authority's key");
+            throw Failure.negative("the current voters were not appointed with this authority's key");
         }
         return previous.epoch();
     }

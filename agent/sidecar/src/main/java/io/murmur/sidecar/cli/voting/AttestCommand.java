@@ -63,7 +63,7 @@ public final class AttestCommand extends SigningCommand {
         Authority authority = authority();
         SignedEpoch signed = SwarmFile.FOUNDING.read(epochFile);
         if (!authority.hasSigned(signed)) {
-            throw new Failure(Failure.NEGATIVE, epochFile + " is not signed by this authority");
+            throw Failure.negative(epochFile + " is not signed by this authority");
         }
         Epoch epoch = signed.epoch();
         Map<Integer, VoterKey> keys = keys(epoch);
@@ -94,13 +94,12 @@ public final class AttestCommand extends SigningCommand {
         for (Path file : keyFiles) {
             VoterKey key = SwarmFile.VOTER_KEY.read(file);
             if (!key.hasValidSignatures()) {
-                throw new Failure(Failure.NEGATIVE, file + " is forged: the agent with these keys did not sign it");
+                throw Failure.negative(file + " is forged: the agent with these keys did not sign it");
             }
             int voter = epoch.voter(key.key());
             VoterKey other = voter < 0 ? null : keys.put(voter, key);
             if (other != null && !other.postQuantumKey().equals(key.postQuantumKey())) {
-                throw new Failure(
-                        Failure.NEGATIVE,
+                throw Failure.negative(
                         file + " is a second key of voter " + Display.id(key.key()) + ", and an honest voter has one");
             }
         }
@@ -110,10 +109,8 @@ public final class AttestCommand extends SigningCommand {
     private static void requireQuorum(VoterSet voters, Set<Integer> withKey) {
         long weight = withKey.stream().mapToLong(voters::weight).sum();
         if (!voters.isQuorum(weight)) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "these are the keys of " + withKey.size() + " of " + voters.size() + " voters, with a weight of "
-                            + weight + ", and a certificate needs " + voters.quorum());
+            throw Failure.negative("these are the keys of " + withKey.size() + " of " + voters.size()
+                    + " voters, with a weight of " + weight + ", and a certificate needs " + voters.quorum());
         }
     }
 
@@ -122,10 +119,8 @@ public final class AttestCommand extends SigningCommand {
                 && !SwarmFile.POST_QUANTUM_AUTHORITY
                         .read(publicKeys)
                         .equals(SwarmFile.POST_QUANTUM_AUTHORITY.parse(authority.publicKeys()))) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    publicKeys
-                            + " belongs to another authority and is left unchanged: choose another directory with --out");
+            throw Failure.negative(publicKeys
+                    + " belongs to another authority and is left unchanged: choose another directory with --out");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.CommandGroup;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.feature.voting.PostQuantumDocuments.AttestationDocument;
@@ -8,25 +9,14 @@ import io.murmur.sidecar.feature.voting.PostQuantumDocuments.VoterKeyDocument;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "attestation",
         description = "Set up the voters' keys for post-quantum certificates.",
         subcommands = {AttestationCommand.Key.class, AttestationCommand.Publish.class})
-public final class AttestationCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "Specify a subcommand.");
-    }
+public final class AttestationCommand extends CommandGroup {
 
     /** Returns the part of a fingerprint that people compare: 128 bits. */
     static String shortened(String fingerprint) {

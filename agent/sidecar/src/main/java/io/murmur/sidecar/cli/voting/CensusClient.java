@@ -33,8 +33,7 @@ record CensusClient(ApiCommand command) {
             return false;
         }
         if (find("/v1/questions/" + Client.escaped(id)) != null) {
-            throw new Failure(
-                    Failure.NEGATIVE,
+            throw Failure.negative(
                     "both a question and a census have an id that starts with \"" + id + "\": use a longer prefix");
         }
         return true;

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.CommandGroup;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.feature.census.CensusDocuments.CensusDocument;
@@ -11,23 +12,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "census",
         description = "Request a place on the roll, and follow censuses. To open one: murmur propose --census",
         subcommands = {CensusCommand.Request.class, CensusCommand.ListAll.class, CensusCommand.Watch.class})
-public final class CensusCommand implements Runnable {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "Specify a subcommand.");
-    }
+public final class CensusCommand extends CommandGroup {
 
     @Command(
             name = "request",

@@ -65,14 +65,14 @@ public final class DecisionsCommand extends ApiCommand {
     @Override
     public Integer call() throws IOException {
         if (watch && (!postQuantum || id == null)) {
-            throw new Failure(Failure.MISUSE, "--watch needs --post-quantum and the ID of a question");
+            throw Failure.misuse("--watch needs --post-quantum and the ID of a question");
         }
         if (postQuantum && out == null && !watch) {
-            throw new Failure(Failure.MISUSE, "--post-quantum needs --out or --watch");
+            throw Failure.misuse("--post-quantum needs --out or --watch");
         }
         if (id == null) {
             if (out != null || !wait.equals("0s")) {
-                throw new Failure(Failure.MISUSE, "--out and --wait need the ID of a question");
+                throw Failure.misuse("--out and --wait need the ID of a question");
             }
             show(client().get("/v1/questions"), QuestionsDocument.class, DecisionsCommand::print);
             new CensusClient(this).append(false);
@@ -94,7 +94,7 @@ public final class DecisionsCommand extends ApiCommand {
 
     private int census(CensusClient censuses, String id, String within) {
         if (postQuantum) {
-            throw new Failure(Failure.MISUSE, "a census has no post-quantum certificate");
+            throw Failure.misuse("a census has no post-quantum certificate");
         }
         return censuses.result(id, within, timeout(), out);
     }

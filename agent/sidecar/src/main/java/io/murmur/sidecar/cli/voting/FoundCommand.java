@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
@@ -19,9 +18,8 @@ public final class FoundCommand extends ApiCommand {
                 client().post("/v1/epoch", content(file)),
                 EpochDocument.class,
                 (epoch, out) -> out.println(VotingText.summary(epoch)));
-        EpochDocument current = json()
-                ? null
-                : Json.read(client().get("/v1/voters"), VotersDocument.class).epoch();
+        EpochDocument current =
+                json() ? null : client().get("/v1/voters", VotersDocument.class).epoch();
         if (current != null && current.number() < published.number()) {
             out().println("they take over once a quorum of the current voters agrees; check with `murmur voters`");
             out().println("if the current voters have permanently lost their quorum, start over with a new authority");

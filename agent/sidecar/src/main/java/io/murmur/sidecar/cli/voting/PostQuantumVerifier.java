@@ -29,8 +29,7 @@ record PostQuantumVerifier(Bytes authority, @Nullable Bytes postQuantumAuthority
     /** Returns the authority's ML-DSA-87 public key from the file that also has its other key. */
     static Bytes authorityIn(Path file) throws SwarmFileException {
         if (!SwarmFile.POST_QUANTUM_AUTHORITY.matches(file)) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     file + " has no post-quantum key: pass the file authority-pq.pub, which `murmur ca attest` writes");
         }
         return SwarmFile.POST_QUANTUM_AUTHORITY.read(file);

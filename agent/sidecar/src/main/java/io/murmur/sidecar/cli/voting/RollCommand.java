@@ -52,7 +52,7 @@ public final class RollCommand extends SigningCommand {
         OwnerKey key = key();
         Map<String, RollRequest> requests = byId(RollRequests.read(sources));
         if (requests.size() > RollHeader.SIZE_MAX) {
-            throw new Failure(Failure.MISUSE, "a roll has at most " + RollHeader.SIZE_MAX + " agents");
+            throw Failure.misuse("a roll has at most " + RollHeader.SIZE_MAX + " agents");
         }
         for (String id : weights.keySet()) {
             if (!requests.containsKey(id)) {
@@ -82,20 +82,16 @@ public final class RollCommand extends SigningCommand {
     private static void requireSameKeys(@Nullable RollRequest earlier, RollRequest request) {
         if (earlier != null
                 && !(earlier.key().equals(request.key()) && earlier.censusKey().equals(request.censusKey()))) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "the requests of " + label(earlier) + " and " + label(request)
-                            + " have the same id or the same census key: one is forged");
+            throw Failure.negative("the requests of " + label(earlier) + " and " + label(request)
+                    + " have the same id or the same census key: one is forged");
         }
     }
 
     private RollRow row(String id, RollRequest request) {
         RollRow row = RollRow.of(request, weights.getOrDefault(id, 1));
         if (row == null) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "the request of " + label(request)
-                            + " is forged: its signature or its proof of possession is invalid");
+            throw Failure.negative("the request of " + label(request)
+                    + " is forged: its signature or its proof of possession is invalid");
         }
         return row;
     }

@@ -48,10 +48,10 @@ final class RollRequests {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + directory + ": " + InputFile.reason(e));
+            throw Failure.misuse("cannot read " + directory + ": " + InputFile.reason(e));
         }
         if (files.isEmpty()) {
-            throw new Failure(Failure.MISUSE, directory + " contains no file *" + SUFFIX);
+            throw Failure.misuse(directory + " contains no file *" + SUFFIX);
         }
         files.forEach(name -> file(new InputFile(name)));
     }
@@ -60,7 +60,7 @@ final class RollRequests {
         try (InputStream in = file.name().equals("-") ? System.in : Files.newInputStream(Path.of(file.name()))) {
             blocks(new BufferedReader(new InputStreamReader(in, StandardCharsets.ISO_8859_1)), file);
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + InputFile.reason(e));
+            throw Failure.misuse("cannot read " + file + ": " + InputFile.reason(e));
         }
     }
 
@@ -85,7 +85,7 @@ final class RollRequests {
         try {
             all.add(SwarmFile.ROLL_REQUEST.parse(block.toString()));
         } catch (SwarmFileException e) {
-            throw new Failure(Failure.MISUSE, file + ", request " + number + ": " + e.getMessage());
+            throw Failure.misuse(file + ", request " + number + ": " + e.getMessage());
         }
     }
 }

@@ -5,6 +5,7 @@ import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.CliCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.kv.VerifyProof;
@@ -26,14 +27,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "verify",
@@ -43,10 +42,7 @@ import picocli.CommandLine.Spec;
                         + " or that the voter lied.",
         footerHeading = "%nExample:%n",
         footer = "  murmur verify balance.proof --authority authority.pub --signers 3 --max-age 1h")
-public final class VerifyCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class VerifyCommand extends CliCommand {
     @Parameters(paramLabel = "FILE", description = "The proof, the certificate of the decision, or the evidence.")
     private Path file = Path.of("");
 
@@ -101,22 +97,15 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() throws SwarmFileException {
         if (proof.isWanted()) {
             if (roll != null || voters != null || !passports.isEmpty() || postQuantum) {
-                throw new Failure(
-                        Failure.MISUSE, "the proof of a key takes no --roll, --voters, --passport or --post-quantum");
+                throw Failure.misuse("the proof of a key takes no --roll, --voters, --passport or --post-quantum");
             }
-            return proof.verify(
-                    new InputFile(file.toString()),
-                    authorities(),
-                    revocations(),
-                    json,
-                    spec.commandLine().getOut());
+            return proof.verify(new InputFile(file.toString()), authorities(), revocations(), json, out());
         }
         if (authority == null) {
-            throw new Failure(
-                    Failure.MISUSE, "specify what you trust with --authority FILE or, for a proof, --signer or --root");
+            throw Failure.misuse("specify what you trust with --authority FILE or, for a proof, --signer or --root");
         }
         if ((file.toString().equals("-") && !Files.exists(file)) || SwarmFile.PROOF.matches(file)) {
-            throw new Failure(Failure.MISUSE, VerifyProof.SAY_SIGNERS);
+            throw Failure.misuse(VerifyProof.SAY_SIGNERS);
         }
         Bytes trusted = SwarmFile.AUTHORITY.read(authority);
         if (roll != null || SwarmFile.CENSUS.matches(file)) {
@@ -124,13 +113,16 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         VerifyResult verdict = verdict(trusted, names(trusted));
         verdict = verdict.decision() == null ? verdict : verdict.checked(revocations());
-        PrintWriter out = spec.commandLine().getOut();
+        return report(verdict, verdict::print, verdict.accepted());
+    }
+
+    private int report(Record verdict, Consumer<PrintWriter> asText, boolean accepted) {
         if (json) {
-            out.println(Json.text(verdict));
+            out().println(Json.text(verdict));
         } else {
-            verdict.print(out);
+            asText.accept(out());
         }
-        return verdict.accepted() ? 0 : Failure.NEGATIVE;
+        return accepted ? 0 : Failure.NEGATIVE;
     }
 
     private List<Bytes> authorities() throws SwarmFileException {
@@ -139,25 +131,18 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private List<RevocationList> revocations() throws SwarmFileException {
         if (revocations != null && authority == null) {
-            throw new Failure(Failure.MISUSE, "--revocations needs --authority, whose key verifies them");
+            throw Failure.misuse("--revocations needs --authority, whose key verifies them");
         }
         return revocations == null ? List.of() : RevocationList.readAll(revocations, authorities(), signatures);
     }
 
     private int census(Bytes trusted) throws SwarmFileException {
         if (roll == null || voters != null || !passports.isEmpty() || postQuantum) {
-            throw new Failure(
-                    Failure.MISUSE,
+            throw Failure.misuse(
                     "the certificate of a census needs --roll, and takes no --voters, --passport or --post-quantum");
         }
         CensusVerdict verdict = CensusVerdict.of(file, roll, trusted, new RevokedSigners(revocations()));
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(Json.text(verdict));
-        } else {
-            verdict.print(out);
-        }
-        return verdict.accepted() ? 0 : Failure.NEGATIVE;
+        return report(verdict, verdict::print, verdict.accepted());
     }
 
     private VerifyResult verdict(Bytes trusted, Map<Bytes, String> names) throws SwarmFileException {
@@ -193,7 +178,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 ? new EpochTrail(SwarmFile.FOUNDING.read(given), List.of())
                 : SwarmFile.VOTERS.read(given);
         if (new CertificateCheck(signatures, new Hasher()).verify(trail, trusted) != null) {
-            throw new Failure(Failure.MISUSE, given + " does not contain voters of this authority");
+            throw Failure.misuse(given + " does not contain voters of this authority");
         }
         return trail.end();
     }
@@ -225,7 +210,7 @@ public final class VerifyCommand implements Callable<Integer> {
             // An expired passport still identifies the key's owner.
             long issuedMillis = passport.fromMillis();
             if (passport.validate(trusted, issuedMillis, signatures, new Hasher()) != null) {
-                throw new Failure(Failure.NEGATIVE, each + " is not signed by this authority");
+                throw Failure.negative(each + " is not signed by this authority");
             }
             names.put(passport.key(), passport.name());
         }

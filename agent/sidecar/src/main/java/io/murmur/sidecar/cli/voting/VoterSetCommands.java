@@ -67,12 +67,10 @@ public final class VoterSetCommands {
             Authority authority = authority();
             List<Passport> voters = voters(authority);
             if (voters.isEmpty()) {
-                throw new Failure(
-                        Failure.NEGATIVE, "none of these agents may vote: issue their passports with --voter");
+                throw Failure.negative("none of these agents may vote: issue their passports with --voter");
             }
             if (voters.size() > Epoch.VOTERS_MAX) {
-                throw new Failure(
-                        Failure.NEGATIVE,
+                throw Failure.negative(
                         "a swarm has up to " + Epoch.VOTERS_MAX + " voters, and these are " + voters.size());
             }
             Path file = outFile != null ? outFile : Path.of(current == null ? "founding.epoch" : "next.epoch");
@@ -82,10 +80,8 @@ public final class VoterSetCommands {
             try {
                 SwarmFile.FOUNDING.create(file, founding);
             } catch (FileAlreadyExistsException e) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        file
-                                + " already exists and is left unchanged: a swarm founded twice could decide a question twice");
+                throw Failure.negative(file
+                        + " already exists and is left unchanged: a swarm founded twice could decide a question twice");
             }
             print(voters, founding.epoch(), file);
             return 0;
@@ -94,11 +90,10 @@ public final class VoterSetCommands {
         private static Epoch readPrevious(Authority authority, Path file) throws SwarmFileException {
             SignedEpoch previous = SwarmFile.FOUNDING.read(file);
             if (!authority.hasSigned(previous)) {
-                throw new Failure(Failure.NEGATIVE, file + " is not signed by this authority");
+                throw Failure.negative(file + " is not signed by this authority");
             }
             if (previous.epoch().changes() > 0) {
-                throw new Failure(
-                        Failure.NEGATIVE, file + " is a checkpoint: pass the file that appointed the current voters");
+                throw Failure.negative(file + " is a checkpoint: pass the file that appointed the current voters");
             }
             return previous.epoch();
         }
@@ -116,17 +111,13 @@ public final class VoterSetCommands {
                                 passport,
                                 (one, other) -> one.fromMillis() >= other.fromMillis() ? one : other);
                     }
-                    case FOREIGN -> throw new Failure(Failure.NEGATIVE, each + " is not signed by this authority");
+                    case FOREIGN -> throw Failure.negative(each + " is not signed by this authority");
                     case EARLY ->
-                        throw new Failure(
-                                Failure.NEGATIVE,
-                                each + " is not valid before " + Formats.time(passport.fromMillis())
-                                        + ": check this machine's clock");
+                        throw Failure.negative(each + " is not valid before " + Formats.time(passport.fromMillis())
+                                + ": check this machine's clock");
                     case EXPIRED ->
-                        throw new Failure(
-                                Failure.NEGATIVE,
-                                each + " expired at " + Formats.time(passport.untilMillis())
-                                        + ": issue a new one with: murmur ca issue");
+                        throw Failure.negative(each + " expired at " + Formats.time(passport.untilMillis())
+                                + ": issue a new one with: murmur ca issue");
                 }
             }
             return newest.values().stream().filter(Passport::votes).toList();
@@ -137,10 +128,8 @@ public final class VoterSetCommands {
             Path revocation = PassportCommands.Revoke.revocationFile(file);
             if (Files.exists(revocation)
                     && SwarmFile.REVOCATION.read(revocation).covers(passport, new Hasher())) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        file + " is revoked by " + revocation
-                                + ": leave it out, or issue a new one with: murmur ca issue");
+                throw Failure.negative(file + " is revoked by " + revocation
+                        + ": leave it out, or issue a new one with: murmur ca issue");
             }
         }
 
@@ -192,7 +181,7 @@ public final class VoterSetCommands {
             Authority authority = authority();
             EpochTrail trail = SwarmFile.VOTERS.read(file);
             if (!authority.isAnchorOf(trail)) {
-                throw new Failure(Failure.NEGATIVE, file + " does not descend from voters that this authority signed");
+                throw Failure.negative(file + " does not descend from voters that this authority signed");
             }
             SwarmFile.FOUNDING.replace(outFile, authority.sign(trail.end()));
             out().println("confirmed: the voters and weights since "

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.config.text.Formats;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
@@ -58,16 +57,14 @@ public final class VotersCommand extends ApiCommand {
             collectSupport(support);
         }
         if (out != null) {
-            OutputFile.write(
-                    out,
-                    Json.read(client().get("/v1/epoch"), TrailDocument.class).voters());
+            OutputFile.write(out, client().get("/v1/epoch", TrailDocument.class).voters());
         }
         return 0;
     }
 
     private void follow() throws IOException {
         if (out != null || support != null) {
-            throw new Failure(Failure.MISUSE, "--watch cannot be combined with --out or --support");
+            throw Failure.misuse("--watch cannot be combined with --out or --support");
         }
         EventStream.follow(client().stream("/v1/voters/watch", ""), count, (_, data) -> {
             show(data, VotersDocument.class, (known, to) -> {
@@ -139,12 +136,10 @@ public final class VotersCommand extends ApiCommand {
                 .map(agent -> name(agent.name()) + " (" + agent.id() + ")")
                 .toList();
         if (found.agents().isEmpty()) {
-            throw new Failure(Failure.NEGATIVE, "there are no voters yet, and no agent has loaded a voter's passport");
+            throw Failure.negative("there are no voters yet, and no agent has loaded a voter's passport");
         }
         if (!missing.isEmpty()) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "no response from " + String.join(", ", missing) + ": they are down or unreachable");
+            throw Failure.negative("no response from " + String.join(", ", missing) + ": they are down or unreachable");
         }
     }
 

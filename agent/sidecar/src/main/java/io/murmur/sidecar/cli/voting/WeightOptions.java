@@ -58,14 +58,14 @@ final class WeightOptions {
     FactorRule factors() {
         if (rule() != WeightRule.FACTORS) {
             if (!factors.isEmpty() || support != null) {
-                throw new Failure(Failure.MISUSE, "--factor and --support apply only to --weights factors");
+                throw Failure.misuse("--factor and --support apply only to --weights factors");
             }
             return FactorRule.NONE;
         }
         try {
             return factors.isEmpty() ? FactorRule.DEFAULT : FactorRule.parse(factors);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, "--factor: " + e.getMessage());
+            throw Failure.misuse("--factor: " + e.getMessage());
         }
     }
 
@@ -83,11 +83,9 @@ final class WeightOptions {
                 .map(voter -> Display.line(voter.name()) + " (" + Display.id(voter.key()) + ")")
                 .toList();
         if (!missing.isEmpty()) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "no support for factors in the last " + SUPPORT_VALIDITY.toDays() + " days from "
-                            + String.join(", ", missing)
-                            + ": start them, run `murmur voters --support FILE`, and pass that file as --support");
+            throw Failure.negative("no support for factors in the last " + SUPPORT_VALIDITY.toDays() + " days from "
+                    + String.join(", ", missing)
+                    + ": start them, run `murmur voters --support FILE`, and pass that file as --support");
         }
     }
 
