@@ -1,8 +1,8 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.END_ROUNDS;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
@@ -18,8 +18,6 @@ final class DataScenario {
     /** Long enough for a full agent to collect its tombstones and catch up, several times over. */
     private static final int TAIL_ROUNDS = 1_500;
 
-    private static final int END_ROUNDS = 150;
-
     /** With the default retention, agents trust their clocks again 7.5 minutes after a jump. */
     private static final int AFTER_SKIP_ROUNDS = 2_400;
 
@@ -33,7 +31,7 @@ final class DataScenario {
 
     private final Draws draws;
     private final Map<String, Object> settings = keys();
-    private final List<Map<String, Object>> faults = new ArrayList<>();
+    private final FaultList faults = new FaultList();
     private final int agents;
     private final int newcomers;
     private final boolean tree;
@@ -52,8 +50,6 @@ final class DataScenario {
 
     /** The agents below this index are running at the end. */
     private int survivors;
-
-    private int end;
 
     private DataScenario(long seed, Space space) {
         draws = new Draws(seed ^ 0xDA7A);
@@ -86,8 +82,9 @@ final class DataScenario {
         Map<String, Object> regions = keys("names", names(0, agents + newcomers), "block", 1, "labelled", false);
         Map<String, Object> root = keys("seed", seed, "agents", agents, "topology", tree ? "hierarchical" : "flat");
         root.putAll(keys("bootstrap", "seeds", "fanout", 0, "timing", draws.chance(0.15) ? "network" : "lockstep"));
-        root.putAll(keys("roundsMax", end + TAIL_ROUNDS + END_ROUNDS, "settings", settings, "workload", workload));
-        root.putAll(keys("network", keys("regions", regions), "faults", faults));
+        root.putAll(
+                keys("roundsMax", faults.end() + TAIL_ROUNDS + END_ROUNDS, "settings", settings, "workload", workload));
+        root.putAll(keys("network", keys("regions", regions), "faults", faults.list()));
         root.put("expectations", keys("heldByAllLive", false, "dataIsSafe", true, "healthyWithinRounds", TAIL_ROUNDS));
         return root;
     }
@@ -131,7 +128,8 @@ final class DataScenario {
         // an expiring key takes two entries; above 100 %, the values alone fill a small agent
         int live = (int) (capacity * draws.oneOf(30, 50, 50, 70, 70, 85, 150) / 100.0 / (1 + ending + ephemeral));
         int lasting = live * draws.oneOf(0, 30, 50) / 100;
-        end = start + draws.oneOf(2, 2, 3) * (burst + pause) - pause - 1;
+        int end = start + draws.oneOf(2, 2, 3) * (burst + pause) - pause - 1;
+        faults.extendTo(end);
         Map<String, Object> workload = keys("from", start, "to", end, "burstRounds", burst, "pauseRounds", pause);
         workload.putAll(keys("perRound", scale * draws.oneOf(1, 1, 2), "valueBytes", draws.oneOf(4, 56, 56)));
         workload.putAll(keys("lasting", lasting, "keys", Math.max(1, live - lasting), "ephemeral", ephemeral));
@@ -146,10 +144,10 @@ final class DataScenario {
     }
 
     private void faults(int small) {
-        int written = end;
+        int written = faults.end();
         if (agents > 3 && draws.chance(0.4)) {
             survivors = draws.oneOf(agents - 1, 3, agents / 2, agents / 2);
-            at("crash", draws.oneOf(start - 5, start - 5, early()), "region", names(survivors, agents));
+            faults.at("crash", draws.oneOf(start - 5, start - 5, early()), "region", names(survivors, agents));
         }
         if (draws.chance(0.8)) {
             absence(small < survivors && draws.chance(0.6) ? small : draws.below(survivors));
@@ -160,14 +158,14 @@ final class DataScenario {
         if (draws.chance(0.35)) {
             int from = early();
             int side = 1 + draws.below(survivors - 1);
-            during("partition", from, late(from), "region", names(side, survivors), "oneWay", draws.chance(0.1));
+            faults.during("partition", from, late(from), "region", names(side, survivors), "oneWay", draws.chance(0.1));
         }
         if (newcomers > 0) {
             int from = written + draws.oneOf(-burst, 10, 10, 200);
-            during("join", from, from + 1, "perRound", newcomers);
+            faults.during("join", from, from + 1, "perRound", newcomers);
         }
         if (survivors < agents) { // a full swarm rejects writes until then
-            at("forget", end + FORGET_AFTER_ROUNDS);
+            faults.at("forget", faults.end() + FORGET_AFTER_ROUNDS);
         }
     }
 
@@ -176,15 +174,15 @@ final class DataScenario {
         int to = late(from);
         List<String> region = names(agent, agent + 1);
         if (draws.chance(0.4)) { // the first repair stays incomplete, as it does in a large state
-            during("loss", to, to + 50, "share", draws.oneOf(20, 40) / 100.0);
+            faults.during("loss", to, to + 50, "share", draws.oneOf(20, 40) / 100.0);
         }
         String kind = draws.oneOf(List.of("crash", "crash", "crash", "leave", "sleep", "partition", "partition"));
         if (kind.equals("sleep") || kind.equals("partition")) {
-            during(kind, from, to, "region", region);
+            faults.during(kind, from, to, "region", region);
         } else {
-            at(kind, from, "region", region).putAll(kind.equals("leave") ? keys("kept", true) : keys());
+            faults.at(kind, from, "region", region).putAll(kind.equals("leave") ? keys("kept", true) : keys());
             boolean kept = draws.chance(0.9);
-            at("restart", to, "region", region, "kept", kept, "renewed", !kept);
+            faults.at("restart", to, "region", region, "kept", kept, "renewed", !kept);
         }
     }
 
@@ -201,7 +199,7 @@ final class DataScenario {
             return from + draws.oneOf(100, 300, 500, 500, 700);
         }
         int skip = from + draws.oneOf(100, 250);
-        at("skip", skip, "seconds", draws.oneOf(2 * HOUR, 2 * DAY, 2 * DAY, 40 * DAY));
+        faults.at("skip", skip, "seconds", draws.oneOf(2 * HOUR, 2 * DAY, 2 * DAY, 40 * DAY));
         return skip
                 + (settings.containsKey("tombstoneMillis")
                         ? draws.oneOf(10, 100, 400)
@@ -210,20 +208,5 @@ final class DataScenario {
 
     private static List<String> names(int from, int to) {
         return IntStream.range(from, to).mapToObj(index -> "a" + index).toList();
-    }
-
-    private Map<String, Object> at(String kind, int round, Object... more) {
-        return add(keys("kind", kind, "at", round), round + 1, more);
-    }
-
-    private void during(String kind, int from, int to, Object... more) {
-        add(keys("kind", kind, "from", from, "to", to), to, more);
-    }
-
-    private Map<String, Object> add(Map<String, Object> fault, int to, Object... more) {
-        fault.putAll(keys(more));
-        faults.add(fault);
-        end = Math.max(end, to);
-        return fault;
     }
 }

@@ -1,6 +1,9 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.END_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.OMITTED_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.TAIL_ROUNDS;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +19,12 @@ final class DeepScenario {
     static final int AGENTS_MAX = 60;
 
     private static final int FORM_ROUNDS = 200;
-    private static final int TAIL_ROUNDS = 600;
-    private static final int END_ROUNDS = 150;
 
     /** How long questions go on after the last fault. Units are given up after 15 s, and then unite. */
     private static final int RECOVERY_ROUNDS = 150;
 
     /** By then the swarm has noticed every absence. */
     private static final int FORGET_AFTER_ROUNDS = 400;
-
-    private static final int OMITTED_ROUNDS = 25;
 
     private static final List<String> KINDS =
             List.of("agents", "leaders", "leaders", "group", "leave", "join", "partition", "loss", "pause", "powerCut");

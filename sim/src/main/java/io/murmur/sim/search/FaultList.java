@@ -11,25 +11,32 @@ final class FaultList {
     private final List<Map<String, Object>> faults = new ArrayList<>();
     private int end;
 
-    void at(String kind, int round, Object... more) {
-        add(keys("kind", kind, "at", round), round + 1, more);
+    Map<String, Object> at(String kind, int round, Object... more) {
+        return add(keys("kind", kind, "at", round), round + 1, more);
     }
 
-    void during(String kind, int from, int to, Object... more) {
-        add(keys("kind", kind, "from", from, "to", to), to, more);
+    Map<String, Object> during(String kind, int from, int to, Object... more) {
+        return add(keys("kind", kind, "from", from, "to", to), to, more);
     }
 
-    private void add(Map<String, Object> fault, int to, Object... more) {
+    /** Returns the fault, to which the caller may add keys. */
+    Map<String, Object> add(Map<String, Object> fault, int to, Object... more) {
         fault.putAll(keys(more));
         faults.add(fault);
-        end = Math.max(end, to);
+        extendTo(to);
+        return fault;
+    }
+
+    /** Postpones {@link #end} to a round. */
+    void extendTo(int round) {
+        end = Math.max(end, round);
     }
 
     List<Map<String, Object>> list() {
         return faults;
     }
 
-    /** Returns the first round after all faults. */
+    /** Returns the first round after all faults, unless it was postponed. */
     int end() {
         return end;
     }

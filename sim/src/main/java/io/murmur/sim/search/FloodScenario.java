@@ -1,6 +1,10 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.END_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.FORM_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.GROUP_DEFAULT;
+import static io.murmur.sim.search.RandomScenario.TAIL_ROUNDS;
 
 import java.util.List;
 import java.util.Map;
@@ -9,10 +13,6 @@ import java.util.Map;
 final class FloodScenario {
     static final int AGENTS_MAX = 20;
 
-    private static final int FORM_ROUNDS = 150;
-    private static final int TAIL_ROUNDS = 600;
-    private static final int END_ROUNDS = 150;
-    private static final int GROUP_DEFAULT = 128;
     private static final List<String> KINDS = List.of("restart", "partition", "pause", "loss", "load", "lie");
 
     private FloodScenario() {}

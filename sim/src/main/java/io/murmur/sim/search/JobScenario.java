@@ -1,6 +1,10 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.END_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.FORM_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.GROUP_DEFAULT;
+import static io.murmur.sim.search.RandomScenario.OMITTED_ROUNDS;
 
 import io.murmur.sim.engine.JobPlan;
 import java.util.ArrayList;
@@ -13,9 +17,7 @@ final class JobScenario {
     static final int AGENTS_MAX = 24;
 
     private static final int JOBS_MAX = 60;
-    private static final int FORM_ROUNDS = 150;
     private static final int TAIL_ROUNDS = JobPlan.FORGET_ROUNDS;
-    private static final int END_ROUNDS = 150;
     /** By then the swarm has noticed every absence. */
     private static final int FORGET_AFTER_ROUNDS = 400;
 
@@ -24,8 +26,6 @@ final class JobScenario {
 
     private static final int CHURN_ROUNDS = 500;
     private static final int SMALL_ENTRIES = 60;
-    private static final int OMITTED_ROUNDS = 25;
-    private static final int GROUP_DEFAULT = 128;
     private static final List<String> KINDS =
             List.of("crash", "restart", "powerCut", "leave", "join", "partition", "partition", "loss", "pause");
 

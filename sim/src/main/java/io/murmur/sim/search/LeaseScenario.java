@@ -1,13 +1,13 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.FORM_ROUNDS;
 
 import java.util.Map;
 
 /** Draws a small swarm that writes expiring values of all sizes over a lossy network, and loses writers meanwhile. */
 final class LeaseScenario {
     private static final int GROUP_MAX = 8;
-    private static final int FORM_ROUNDS = 150;
     private static final int END_ROUNDS = 900;
 
     private LeaseScenario() {}

@@ -1,6 +1,8 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.END_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.TAIL_ROUNDS;
 
 import java.util.Map;
 
@@ -10,8 +12,6 @@ final class PowerCutScenario {
     static final int AGENTS_MIN = 140;
 
     private static final int CUT_ROUND = 20;
-    private static final int TAIL_ROUNDS = 600;
-    private static final int END_ROUNDS = 150;
 
     private PowerCutScenario() {}
 

@@ -72,9 +72,8 @@ final class RandomFaults {
 
     private final Draws draws;
     private final Shape shape;
-    private final List<Map<String, Object>> faults = new ArrayList<>();
+    private final FaultList faults = new FaultList();
     private final List<String> kinds = new ArrayList<>();
-    private int end;
     private int lastCrash = -1;
     private int lastRestart = -1;
     private boolean losesDisks;
@@ -133,16 +132,16 @@ final class RandomFaults {
         }
         // the agents behind NAT need some that are not
         if (stopsAll() || (shape.obstacles && !keepsAllRunning())) {
-            restartAll(end + 30);
+            restartAll(faults.end() + 30);
         }
         if (!shape.ages && !has("lie") && draws.chance(0.04)) {
             staysApart = true;
             int from = start + draws.below(span);
-            inRegionOr(add(keys("kind", "partition", "from", from, "to", NEVER), from + 1), "share", 0.5);
+            inRegionOr(faults.add(keys("kind", "partition", "from", from, "to", NEVER), from + 1), "share", 0.5);
         } else if (leavesAbsences() && !shape.ages) {
-            at("forget", end + FORGET_AFTER_ROUNDS);
+            faults.at("forget", faults.end() + FORGET_AFTER_ROUNDS);
         }
-        faults.stream()
+        list().stream()
                 .filter(fault -> "leave".equals(fault.get("kind")))
                 .forEach(leave -> leave.put("kept", restarts()));
     }
@@ -153,7 +152,7 @@ final class RandomFaults {
         switch (kind) {
             case "partition", "oneWay" ->
                 inRegionOr(
-                        during(
+                        faults.during(
                                 "partition",
                                 from,
                                 draws.chance(0.15) ? outlast(to) : to,
@@ -161,15 +160,15 @@ final class RandomFaults {
                                 kind.equals("oneWay")),
                         "share",
                         share);
-            case "loss" -> during(kind, from, to, "share", draws.oneOf(5, 20, 50, 100) / 100.0);
-            case "load" -> during(kind, from, to, "share", draws.oneOf(50, 80, 95) / 100.0);
+            case "loss" -> faults.during(kind, from, to, "share", draws.oneOf(5, 20, 50, 100) / 100.0);
+            case "load" -> faults.during(kind, from, to, "share", draws.oneOf(50, 80, 95) / 100.0);
             case "crash" -> crash(from, to, count);
             case "powerCut" -> cutPower(from, to);
             case "restartBehind" -> restartBehindPartition(from, to, share);
             case "reshape" -> crashWhileReshaping(from, to, count);
             case "leave" -> {
                 boolean returns = draws.chance(0.5);
-                at(kind, from, "count", returns && share < 0.3 ? shape.agents - count : Math.max(1, count / 2));
+                faults.at(kind, from, "count", returns && share < 0.3 ? shape.agents - count : Math.max(1, count / 2));
                 if (returns) {
                     restart(returnAfter(to + 30));
                 }
@@ -177,21 +176,21 @@ final class RandomFaults {
             case "rolling" -> roll(from);
             case "join" -> {
                 int rounds = Math.min(count, draws.oneOf(1, 10, 50));
-                during(kind, from, from + rounds, "perRound", count / rounds);
+                faults.during(kind, from, from + rounds, "perRound", count / rounds);
             }
             case "clock" -> {
                 boolean together = draws.chance(0.25);
                 stepsAllClocks |= together;
-                during(kind, from, to, "share", together ? 1 : Math.min(share, 0.33))
+                faults.during(kind, from, to, "share", together ? 1 : Math.min(share, 0.33))
                         .putAll(keys("seconds", draws.oneOf(3, 20, 300, 3_600, 86_400), "together", together));
             }
             case "lie" ->
-                during(kind, from, Math.min(to, from + 100), "count", 1)
+                faults.during(kind, from, Math.min(to, from + 100), "count", 1)
                         .put(
                                 "behaviour",
                                 shape.obstacles && draws.chance(0.7) ? "misrouting" : draws.oneOf(BEHAVIOURS));
             case "sleep" ->
-                during(
+                faults.during(
                         kind,
                         from,
                         shape.ages ? to : returnAfter(to),
@@ -199,7 +198,7 @@ final class RandomFaults {
                         count,
                         "moved",
                         shape.obstacles && draws.chance(0.7));
-            default -> during(kind, from, to, "count", count);
+            default -> faults.during(kind, from, to, "count", count);
         }
     }
 
@@ -207,9 +206,9 @@ final class RandomFaults {
     private void delay(int from, int to) {
         for (String region : shape.regions.subList(0, draws.oneOf(1, 2, 2, 3))) {
             if (draws.chance(0.5)) {
-                during("load", from, to, "region", region, "share", draws.oneOf(990, 995, 997) / 1_000.0);
+                faults.during("load", from, to, "region", region, "share", draws.oneOf(990, 995, 997) / 1_000.0);
             } else {
-                during("slow", from, to, "region", region, "oneRoundIn", draws.oneOf(2, 2, 3, 4, 6));
+                faults.during("slow", from, to, "region", region, "oneRoundIn", draws.oneOf(2, 2, 3, 4, 6));
             }
         }
         kinds.add("slow");
@@ -219,24 +218,24 @@ final class RandomFaults {
     private void pauseAndLoseDisk(int from) {
         kinds.addAll(List.of("pause", "crash"));
         int count = Math.max(1, shape.agents / draws.oneOf(2, 3, 10));
-        during("pause", from, from + draws.oneOf(3, 8, 15, 30, 50), "count", count);
+        faults.during("pause", from, from + draws.oneOf(3, 8, 15, 30, 50), "count", count);
         int crash = from + draws.below(30);
         int back = crash + draws.oneOf(1, 3, 10);
-        at("crash", crash, "count", draws.oneOf(1, Math.max(1, shape.agents / 10)));
-        at("restart", back, "kept", false, "renewed", draws.chance(0.3));
+        faults.at("crash", crash, "count", draws.oneOf(1, Math.max(1, shape.agents / 10)));
+        faults.at("restart", back, "kept", false, "renewed", draws.chance(0.3));
         lastCrash = Math.max(lastCrash, crash);
         lastRestart = Math.max(lastRestart, back);
         losesDisks = true;
         if (draws.chance(0.5)) {
             kinds.add("partition");
-            inRegionOr(during("partition", from, back), "share", 0.33);
-            inRegionOr(during("partition", back, back + draws.oneOf(10, 30)), "share", 0.33);
+            inRegionOr(faults.during("partition", from, back), "share", 0.33);
+            inRegionOr(faults.during("partition", back, back + draws.oneOf(10, 30)), "share", 0.33);
         }
     }
 
     private void crash(int from, int to, int count) {
         boolean group = shape.tree && draws.chance(0.25);
-        Map<String, Object> crash = at("crash", from);
+        Map<String, Object> crash = faults.at("crash", from);
         if (group) {
             crash.put("of", "group");
         } else {
@@ -247,7 +246,7 @@ final class RandomFaults {
             return;
         }
         if (crash.containsKey("count") && from > CUT_ROUNDS && draws.chance(0.3)) {
-            during("loss", from - CUT_ROUNDS, from, "share", 1.0); // leaves writes that only their disks have
+            faults.during("loss", from - CUT_ROUNDS, from, "share", 1.0); // leaves writes that only their disks have
         }
         int back = returnAfter(to);
         if (draws.chance(0.25)) { // one agent returns before the others
@@ -259,7 +258,7 @@ final class RandomFaults {
 
     /** All agents stop. They return at once or in turns, and perhaps before the link between two sites does. */
     private void cutPower(int from, int to) {
-        at("crash", from, "share", 1);
+        faults.at("crash", from, "share", 1);
         lastCrash = Math.max(lastCrash, from);
         int back = Math.min(to, from + 60);
         int turns = draws.oneOf(1, 1, 2, 3, 5);
@@ -269,7 +268,7 @@ final class RandomFaults {
         }
         restartAll(back);
         if (draws.chance(0.4)) {
-            inRegionOr(during("partition", from, outlast(back)), "share", 0.5);
+            inRegionOr(faults.during("partition", from, outlast(back)), "share", 0.5);
             divided = new Span(from, Math.min(back, from + 150));
         }
     }
@@ -277,10 +276,11 @@ final class RandomFaults {
     /** One side of a partition restarts, or agents on both. */
     private void restartBehindPartition(int from, int to, double share) {
         int crash = Math.min(to, from + 100);
-        Map<String, Object> partition = during("partition", from, outlast(crash));
+        Map<String, Object> partition = faults.during("partition", from, outlast(crash));
         inRegionOr(partition, "share", share);
         Object region = partition.get("region");
-        at("crash", crash).putAll(region == null ? keys("share", draws.oneOf(50, 90) / 100.0) : keys("region", region));
+        faults.at("crash", crash)
+                .putAll(region == null ? keys("share", draws.oneOf(50, 90) / 100.0) : keys("region", region));
         lastCrash = Math.max(lastCrash, crash);
         restartAll(crash + 10);
         divided = new Span(from, crash + 10);
@@ -291,9 +291,9 @@ final class RandomFaults {
         boolean splits = draws.chance(0.5);
         kinds.add(splits ? "join" : "leave");
         if (splits) {
-            during("join", from, from + 1, "perRound", Math.min(shape.agents, 100));
+            faults.during("join", from, from + 1, "perRound", Math.min(shape.agents, 100));
         } else {
-            at("leave", from, "count", shape.agents / 2);
+            faults.at("leave", from, "count", shape.agents / 2);
         }
         int delay = (splits ? 2 : 28) + draws.below(15);
         if (draws.chance(0.3)) {
@@ -322,21 +322,22 @@ final class RandomFaults {
     private void replace(int from) {
         kinds.addAll(List.of("replace", "join", "leave"));
         int count = Math.min(shape.agents * draws.oneOf(1, 2), REPLACED_MAX);
-        during("replace", from, from + count * draws.oneOf(2, 10), "count", count, "atOnce", draws.oneOf(1, 2));
+        faults.during("replace", from, from + count * draws.oneOf(2, 10), "count", count, "atOnce", draws.oneOf(1, 2));
     }
 
     private void roll(int from) {
         int times = 2 + draws.below(4);
         Map<String, Object> again = keys("every", 40, "times", times);
-        at("leave", from, "count", Math.max(1, shape.agents / 5), "inTurn", true)
+        faults.at("leave", from, "count", Math.max(1, shape.agents / 5), "inTurn", true)
                 .putAll(again);
         restart(from + 30).putAll(again);
-        end = Math.max(end, from + 40 * times);
+        faults.extendTo(from + 40 * times);
     }
 
     private Map<String, Object> restart(int round) {
         boolean kept = draws.chance(0.88);
-        Map<String, Object> restart = at("restart", round, "kept", kept, "renewed", !kept, "moved", draws.chance(0.2));
+        Map<String, Object> restart =
+                faults.at("restart", round, "kept", kept, "renewed", !kept, "moved", draws.chance(0.2));
         restart.put("staleSeeds", draws.chance(0.4));
         if (kept && draws.chance(0.1)) {
             restart.put("backupAge", Math.min(round - 1, draws.oneOf(20, 100, 400)));
@@ -353,28 +354,13 @@ final class RandomFaults {
         }
     }
 
-    private Map<String, Object> at(String kind, int round, Object... more) {
-        return add(keys("kind", kind, "at", round), round + 1, more);
-    }
-
-    private Map<String, Object> during(String kind, int from, int to, Object... more) {
-        return add(keys("kind", kind, "from", from, "to", to), to, more);
-    }
-
-    private Map<String, Object> add(Map<String, Object> fault, int to, Object... more) {
-        fault.putAll(keys(more));
-        faults.add(fault);
-        end = Math.max(end, to);
-        return fault;
-    }
-
     List<Map<String, Object>> list() {
-        return faults;
+        return faults.list();
     }
 
     /** Returns the first round after all faults. */
     int end() {
-        return end;
+        return faults.end();
     }
 
     boolean has(String kind) {
@@ -391,7 +377,7 @@ final class RandomFaults {
     }
 
     boolean renewsIdentities() {
-        return faults.stream().anyMatch(fault -> Boolean.TRUE.equals(fault.get("renewed")));
+        return list().stream().anyMatch(fault -> Boolean.TRUE.equals(fault.get("renewed")));
     }
 
     /** Returns whether the swarm ends partitioned. */
@@ -416,7 +402,7 @@ final class RandomFaults {
                 && !has("lie")
                 && !has("replace")
                 && !absentForLong
-                && faults.stream().noneMatch(this::leavesForGood);
+                && list().stream().noneMatch(this::leavesForGood);
     }
 
     /** Returns whether the swarm waits for every agent that returns. */
@@ -429,7 +415,7 @@ final class RandomFaults {
                 && !has("lie")
                 && !has("clock")
                 && !strangers
-                && faults.stream().noneMatch(fault -> fault.containsKey("backupAge"));
+                && list().stream().noneMatch(fault -> fault.containsKey("backupAge"));
     }
 
     /** Returns whether the swarm keeps its tombstones to the end, for agents that have left. */
@@ -444,9 +430,9 @@ final class RandomFaults {
     /** Returns whether no honest agent may be left. */
     private boolean stopsAll() {
         long liars =
-                faults.stream().filter(fault -> "lie".equals(fault.get("kind"))).count();
+                list().stream().filter(fault -> "lie".equals(fault.get("kind"))).count();
         int last = rounds("restart").max().orElse(0);
-        return faults.stream()
+        return list().stream()
                         .filter(fault -> leavesForGood(fault)
                                 || ("crash".equals(fault.get("kind")) && (Integer) fault.getOrDefault("at", 0) >= last))
                         .mapToInt(fault -> (Integer) fault.getOrDefault("count", 0))
@@ -461,7 +447,7 @@ final class RandomFaults {
     }
 
     private IntStream rounds(String kind) {
-        return faults.stream().filter(fault -> kind.equals(fault.get("kind"))).mapToInt(fault ->
+        return list().stream().filter(fault -> kind.equals(fault.get("kind"))).mapToInt(fault ->
                 (Integer) fault.getOrDefault("at", 0));
     }
 

@@ -14,25 +14,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Draws a swarm, its workload and its faults from a seed. A calm tail follows, by whose end it must be healthy. */
 public final class RandomScenario {
-    private static final int TAIL_ROUNDS = 600;
+    static final int TAIL_ROUNDS = 600;
 
     private static final int LONG_TAIL_ROUNDS = 1_500;
 
     /** The rounds after the tail, for the last answers and writes. */
-    private static final int END_ROUNDS = 150;
+    static final int END_ROUNDS = 150;
 
     /** How long calls go on after the last fault or write. */
     private static final int CALL_SECONDS = 35;
 
-    private static final int FORM_ROUNDS = 150;
+    static final int FORM_ROUNDS = 150;
 
     /** The 5 s for which a whole answer may omit a running member. */
-    private static final int OMITTED_ROUNDS = 25;
+    static final int OMITTED_ROUNDS = 25;
 
     /** In a flat swarm every agent stores the facts of all. */
     private static final int FLAT_FACTS_AGENTS_MAX = 30;
 
-    private static final int GROUP_DEFAULT = 128;
+    static final int GROUP_DEFAULT = 128;
     private static final int RETENTION_MILLIS = 31_000;
     private static final int FORGET_MILLIS = 80_000;
 

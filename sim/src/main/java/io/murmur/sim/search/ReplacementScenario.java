@@ -1,6 +1,7 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.END_ROUNDS;
 
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,6 @@ import java.util.stream.IntStream;
 final class ReplacementScenario {
     /** Long enough for late replacements, a whole drain, and the transfer of all values at the lowest rate. */
     private static final int TAIL_ROUNDS = 1_500;
-
-    private static final int END_ROUNDS = 150;
 
     /** A low limit for eager fetches, because values above the default one would make a run slow. */
     static final int EAGER_BYTES = 32_768;

@@ -1,6 +1,8 @@
 package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
+import static io.murmur.sim.search.RandomScenario.FORM_ROUNDS;
+import static io.murmur.sim.search.RandomScenario.GROUP_DEFAULT;
 
 import java.util.List;
 import java.util.Map;
@@ -13,13 +15,10 @@ import java.util.stream.Stream;
 final class RotationScenario {
     static final int AGENTS_MAX = 30;
 
-    private static final int FORM_ROUNDS = 150;
-
     /** Covers a step's timeout, and the two minutes for which an agent refuses a key that a delivery has replaced. */
     private static final int TAIL_ROUNDS = 1_200;
 
     private static final int END_ROUNDS = 700;
-    private static final int GROUP_DEFAULT = 128;
 
     private RotationScenario() {}
 
