@@ -1,6 +1,5 @@
 package io.murmur.bls;
 
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 import supranational.blst.P1_Affine;
@@ -49,10 +48,6 @@ public final class BlsPublicKey {
 
     public Bytes uncompressed() {
         return Bytes.of(point.serialize());
-    }
-
-    public boolean verify(Hash subject, Bytes signature) {
-        return Bls.verify(point, subject.toArray(), signature, Bls.SIGNATURE_SUITE);
     }
 
     /** Returns whether a proof of possession was made with this key's secret. */

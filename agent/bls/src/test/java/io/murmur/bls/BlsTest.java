@@ -51,17 +51,17 @@ class BlsTest {
     @Test
     void theEmptySumProvesNothing() {
         assertFalse(Bls.verify(List.of(), YES, sum()));
-        assertFalse(ada.publicKey().verify(YES, sum()));
+        assertFalse(Bls.verify(keys(ada), YES, sum()));
     }
 
     @Test
     void aSignatureWithAnyChangedBitIsRefused() {
         byte[] signature = ada.sign(YES).toArray();
-        assertTrue(ada.publicKey().verify(YES, Bytes.of(signature)));
+        assertTrue(Bls.verify(keys(ada), YES, Bytes.of(signature)));
         for (int bit = 0; bit < 8 * signature.length; bit++) {
             byte[] changed = signature.clone();
             changed[bit / 8] ^= (byte) (1 << (bit % 8));
-            assertFalse(ada.publicKey().verify(YES, Bytes.of(changed)), "bit " + bit);
+            assertFalse(Bls.verify(keys(ada), YES, Bytes.of(changed)), "bit " + bit);
         }
         assertNull(Bls.add(List.of(ada.sign(YES), Bytes.of(new byte[Bls.SIGNATURE_BYTES]))));
         assertNull(Bls.add(List.of(Bytes.NONE)));

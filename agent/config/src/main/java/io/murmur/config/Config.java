@@ -52,7 +52,7 @@ public record Config(
             // Not an error, because the image and the packages set a directory.
             store = new Store("", false, store.interval, store.sync, store.whenFailed, store.eraseAfter);
         }
-        GossipSettings rounds = gossip.settings();
+        GossipSettings rounds = gossip.settings(0);
         long memberNanos = Settings.retentionNanosMin(rounds, membership.settings());
         // In a tree, tombstones must outlast the clock drift and the time until all agents know of an absent group.
         long groupNanos = swarm.topology == Topology.FLAT
@@ -87,7 +87,22 @@ public record Config(
                     ConfigDuration.parse("500ms"),
                     Tags.NONE,
                     false),
-            new Security(List.of(), "", Signatures.ED25519, 4_096),
+            new Security(
+                    List.of(),
+                    "",
+                    Signatures.ED25519,
+                    Seals.AUTO,
+                    4_096,
+                    2,
+                    "",
+                    "",
+                    Admission.KEY,
+                    "",
+                    "",
+                    "",
+                    false,
+                    new ConfigDuration(0),
+                    ""),
             new TransportConfig(Sockets.AUTO, new Size(1_200), Size.parse("4MiB"), Size.parse("4MiB"), 8_192),
             GossipConfig.DEFAULT,
             MembershipConfig.DEFAULT,
@@ -260,26 +275,6 @@ public record Config(
         /** Returns whether entries share signatures. */
         public boolean sharesSeals() {
             return seals != Seals.SINGLE;
-        }
-
-        /** Creates a section without pair keys or an authority. */
-        public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
-            this(
-                    keys,
-                    keyFile,
-                    signatures,
-                    Seals.AUTO,
-                    sendersMax,
-                    2,
-                    "",
-                    "",
-                    Admission.KEY,
-                    "",
-                    "",
-                    "",
-                    false,
-                    new ConfigDuration(0),
-                    "");
         }
 
         /** Omits the keys and the join token, which must not appear in a log. */
@@ -505,8 +500,7 @@ public record Config(
         boolean setsRetention =
                 gossip.tombstone().isSet() || membership.forget().isSet();
         Settings flat = new Settings(
-                gossip.settings()
-                        .withHorizon(setsRetention ? 0 : GossipSettings.lan().horizonNanos()),
+                gossip.settings(setsRetention ? 0 : GossipSettings.lan().horizonNanos()),
                 membership.settings(),
                 limits.limits(),
                 allowance,

@@ -53,7 +53,7 @@ public record GossipConfig(
                 s.convergenceSamples());
     }
 
-    GossipSettings settings() {
+    GossipSettings settings(long horizonNanos) {
         return new GossipSettings(
                 fanout,
                 interval.nanos(),
@@ -67,7 +67,7 @@ public record GossipConfig(
                 repairsPerInterval,
                 driftMax.nanos(),
                 tombstone.nanosOr(GossipSettings.lan().tombstoneNanos()),
-                0,
+                horizonNanos,
                 contentMax.bytes(),
                 convergenceSamples);
     }

@@ -41,7 +41,7 @@ public final class Records {
     }
 
     /** Returns a copy in which {@code other} replaces the component of its type. */
-    public static <R extends Record> R with(R like, Object other) {
+    static <R extends Record> R with(R like, Object other) {
         Map<String, Object> changes = new HashMap<>();
         for (RecordComponent component : components(like.getClass())) {
             if (component.getType() == other.getClass()) {
@@ -56,7 +56,7 @@ public final class Records {
      *
      * @throws IllegalArgumentException if it rejects them
      */
-    public static <R extends Record> R copy(R like, Map<String, ?> changes) {
+    static <R extends Record> R copy(R like, Map<String, ?> changes) {
         List<RecordComponent> components = components(like.getClass());
         Map<String, Object> unused = new HashMap<>(changes);
         Object[] values = new Object[components.size()];

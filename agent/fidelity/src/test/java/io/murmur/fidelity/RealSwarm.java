@@ -12,6 +12,8 @@ import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.testing.UdpRelay;
 import io.murmur.sidecar.host.node.Leadership;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Protocols;
+import io.murmur.sidecar.host.node.Traces;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.EventLoops;
@@ -71,7 +73,9 @@ final class RealSwarm implements AutoCloseable {
                     loops.next(),
                     List.of(events.of(i)),
                     new Troubles(),
-                    Admission.OPEN));
+                    Admission.OPEN,
+                    Protocols.BASIC,
+                    Traces.NONE));
         }
         expect(() -> nodes.stream().allMatch(node -> node.view().roster().live() == size));
     }

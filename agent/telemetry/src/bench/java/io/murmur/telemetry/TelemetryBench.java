@@ -44,13 +44,13 @@ public class TelemetryBench {
                     SdkTracerProvider.builder().setIdGenerator(new DerivedIds()).build())
             .build();
     private final EventCounts counts = new EventCounts();
-    private final Telemetry off = Telemetry.of(sdk, SpanPolicy.off(), 1);
-    private final Telemetry all = Telemetry.of(sdk, SpanPolicy.all(), 1);
+    private final Telemetry off = Telemetry.of(sdk, SpanPolicy.off(), FollowSettings.NONE, 1);
+    private final Telemetry all = Telemetry.of(sdk, SpanPolicy.all(), FollowSettings.NONE, 1);
     private final TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, counts);
     private final Spans unsampled =
             new Spans(SpanSink.exporting(sdk.getTracer("bench"), null), SpanPolicy.share(1e-12), 1, admission);
     private final Event traced = new Event.EntryApplied(
-            EventSamples.entry(3, 6), 9, 4, 1_000_000, new CreationContext(1, 2, 3, CreationContext.SAMPLED, 4));
+            EventSamples.entry(3, 6), 9, 4, 1_000_000, new CreationContext(1, 2, 3, CreationContext.SAMPLED, 4), false);
     /** The event types that dominate a run, in roughly their real proportions. */
     private final Event[] events = new Event[MASK + 1];
 
@@ -64,8 +64,8 @@ public class TelemetryBench {
                 new Event.ExchangeCompleted(8, 9, Event.Agreement.DIFFERENT, 1_500_000),
                 new Event.DigestHandled(9, 9, Event.Agreement.DIFFERENT),
                 new Event.RoundStarted(3, 2),
-                new Event.EntryIgnored(EventSamples.entry(3, 4), 9, Event.IgnoreReason.DUPLICATE),
-                new Event.EntryApplied(EventSamples.entry(3, 5), 9, 4, 1_000_000),
+                new Event.EntryIgnored(EventSamples.entry(3, 4), 9, Event.IgnoreReason.DUPLICATE, null, false),
+                new Event.EntryApplied(EventSamples.entry(3, 5), 9, 4, 1_000_000, null, false),
                 new Event.ProbeCompleted(9, Event.ProbeOutcome.DIRECT, 1_000_000));
         for (int i = 0; i <= MASK; i++) {
             events[i] = frequent.get(i % frequent.size());

@@ -122,11 +122,6 @@ public final class Telemetry implements AutoCloseable {
      * @param policy samples the operations that become spans
      * @param seed must be equal at all agents of a swarm, or they derive different trace ids
      */
-    public static Telemetry of(OpenTelemetry openTelemetry, SpanPolicy policy, long seed) {
-        return of(openTelemetry, policy, FollowSettings.NONE, seed);
-    }
-
-    /** Creates the telemetry of a single-threaded host that also continues propagated traces. */
     public static Telemetry of(OpenTelemetry openTelemetry, SpanPolicy policy, FollowSettings following, long seed) {
         return of(
                 openTelemetry, new EmptyHistograms(), MetricSet.ALL, exporting(openTelemetry), policy, following, seed);

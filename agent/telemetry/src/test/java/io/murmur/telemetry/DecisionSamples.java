@@ -49,7 +49,7 @@ final class DecisionSamples {
 
     /** Returns the event that delivers the question. */
     static Event questionArrived() {
-        return new Event.EntryApplied(ENTRY, EventSamples.PEER, 1, 1_000);
+        return new Event.EntryApplied(ENTRY, EventSamples.PEER, 1, 1_000, null, false);
     }
 
     /** Returns every event, each preceded by the question's arrival. */

@@ -10,6 +10,7 @@ import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.Signal;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.voting.agreement.QuestionOutcome;
 import io.murmur.voting.agreement.QuestionResult;
@@ -117,7 +118,7 @@ class DecisionTelemetryTest {
 
     @Test
     void votesAndResultsAreInTheTraceOfTheirQuestion() {
-        try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), 42)) {
+        try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), FollowSettings.NONE, 42)) {
             QuestionResult result =
                     new QuestionResult(DecisionSamples.QUESTION, QuestionOutcome.DECIDED, 1, Bytes.NONE);
             telemetry.record(AGENT, NOW, DecisionSamples.questionArrived());
@@ -141,7 +142,7 @@ class DecisionTelemetryTest {
     }
 
     private Telemetry telemetry() {
-        return Telemetry.of(live.openTelemetry(), SpanPolicy.off(), 42);
+        return Telemetry.of(live.openTelemetry(), SpanPolicy.off(), FollowSettings.NONE, 42);
     }
 
     private Set<String> exported(Set<String> among) {

@@ -47,7 +47,7 @@ public final class EventSamples {
                 new Event.EntryWritten(entry),
                 new Event.EntryWritten(entry(PEER, 78, Scope.GROUP)),
                 new Event.EntryWritten(entry(PEER, 79, Scope.AGENT)),
-                new Event.EntryApplied(entry, PEER, 4, 12_000_000),
+                new Event.EntryApplied(entry, PEER, 4, 12_000_000, null, false),
                 new Event.TombstonesCollected(5, 70),
                 new Event.ContentFetched(CONTENT, Bytes.of(new byte[100])),
                 new Event.ContentMissing(CONTENT),
@@ -61,7 +61,7 @@ public final class EventSamples {
         each(events, Malformed.values(), reason -> new Event.DatagramRejected(ADDRESS, reason));
         each(events, Event.Agreement.values(), end -> new Event.ExchangeCompleted(8, PEER, end, 1_500_000));
         each(events, Event.Agreement.values(), end -> new Event.DigestHandled(9, PEER, end));
-        each(events, Event.IgnoreReason.values(), reason -> new Event.EntryIgnored(entry, PEER, reason));
+        each(events, Event.IgnoreReason.values(), reason -> new Event.EntryIgnored(entry, PEER, reason, null, false));
         each(events, WriteRejection.values(), Event.WriteRejected::new);
         each(events, Event.ClockChange.values(), change -> new Event.ClockChanged(change, 1));
         each(events, Event.ProbeOutcome.values(), end -> new Event.ProbeCompleted(PEER, end, 3_000_000));
@@ -73,7 +73,7 @@ public final class EventSamples {
     static List<Event> traced() {
         return Stream.of(1L, 1L, Long.MAX_VALUE)
                 .map(low -> new CreationContext(1, low, 2, CreationContext.SAMPLED, 3))
-                .<Event>map(context -> new Event.EntryApplied(entry(PEER, 78), PEER, 1, 1_000, context))
+                .<Event>map(context -> new Event.EntryApplied(entry(PEER, 78), PEER, 1, 1_000, context, false))
                 .toList();
     }
 

@@ -98,7 +98,7 @@ class FeatureRecorderTest {
     }
 
     private Telemetry telemetry(SpanPolicy policy) {
-        return Telemetry.of(live.openTelemetry(), policy, 42);
+        return Telemetry.of(live.openTelemetry(), policy, FollowSettings.NONE, 42);
     }
 
     private FeatureSignals signals(Telemetry telemetry, MetricSet set, SpanPolicy policy) {
@@ -128,7 +128,7 @@ class FeatureRecorderTest {
             FeatureSignals signals = signals(telemetry, MetricSet.ALL, half);
             for (int version = 1; version <= 1_000; version++) {
                 Entry entry = EventSamples.entry(EventSamples.PEER, version);
-                telemetry.record(1, version, new Event.EntryApplied(entry, EventSamples.PEER, 1, 1));
+                telemetry.record(1, version, new Event.EntryApplied(entry, EventSamples.PEER, 1, 1, null, false));
                 signals.causedBy(entry).handled(HandlerTrigger.QUERY, HandlerRun.exited(0), NANOS);
                 signals.causedBy(entry).responded(QueryResponder.HANDLER, NANOS);
             }

@@ -114,7 +114,7 @@ class FollowingProperties {
         TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, new EventCounts());
         Spans recorder = new Spans(SpanSink.exporting(provider.get("test"), null), SpanPolicy.all(), seed, admission);
         for (int i = 0; i < 100; i++) {
-            Event event = new Event.EntryApplied(EventSamples.entry(3, 1 + i), 3, 1, 1, forged(random));
+            Event event = new Event.EntryApplied(EventSamples.entry(3, 1 + i), 3, 1, 1, forged(random), false);
             recorder.record(AGENT, START + i * SECOND, event);
         }
         assertEquals(List.of(), spans.getFinishedSpanItems());

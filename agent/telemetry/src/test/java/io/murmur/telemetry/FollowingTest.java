@@ -53,7 +53,8 @@ class FollowingTest {
             Entry entry = EventSamples.entry(AGENT, 99);
             CreationContext context = write(telemetry, entry);
             for (int agent = 1; agent <= 4; agent++) {
-                telemetry.record(agent, NOW + agent, new Event.EntryApplied(entry, AGENT, 1, 5_000_000, context));
+                telemetry.record(
+                        agent, NOW + agent, new Event.EntryApplied(entry, AGENT, 1, 5_000_000, context, false));
             }
 
             List<SpanData> all = live.spans();
@@ -108,8 +109,8 @@ class FollowingTest {
         try (Telemetry telemetry = telemetry(SpanPolicy.all(), new FollowSettings(.5, 2, 4, 1))) {
             for (int i = 0; i < 5; i++) {
                 Entry entry = EventSamples.entry(2, 1 + i);
-                telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 2, 1, 1, low));
-                telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 2, 1, 1, high));
+                telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 2, 1, 1, low, false));
+                telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 2, 1, 1, high, false));
             }
 
             assertEquals(2, live.spans().size());
@@ -133,7 +134,9 @@ class FollowingTest {
         CreationContext context = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
             telemetry.record(
-                    AGENT, NOW, new Event.EntryApplied(EventSamples.entry(2, 1), 2, Spread.HOPS_UNKNOWN, 1, context));
+                    AGENT,
+                    NOW,
+                    new Event.EntryApplied(EventSamples.entry(2, 1), 2, Spread.HOPS_UNKNOWN, 1, context, false));
 
             SpanData process = live.spans().getFirst();
             assertEquals(

@@ -17,6 +17,7 @@ import io.murmur.telemetry.metric.Counters;
 import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
@@ -36,7 +37,7 @@ class SwarmTelemetryTest {
     final LiveCheck live = new LiveCheck(new DerivedIds());
 
     private Telemetry recording(List<Event> events) {
-        Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), 42);
+        Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), FollowSettings.NONE, 42);
         events.forEach(event -> telemetry.record(1, NOW, event));
         return telemetry;
     }

@@ -296,8 +296,8 @@ class TelemetryTest {
         try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
             Entry entry = EventSamples.entry(AGENT, 99);
             telemetry.record(AGENT, NOW, new Event.EntryWritten(entry));
-            telemetry.record(1, NOW + 5, new Event.EntryApplied(entry, AGENT, 1, 5));
-            telemetry.record(2, NOW + 8, new Event.EntryApplied(entry, 1, 2, 8));
+            telemetry.record(1, NOW + 5, new Event.EntryApplied(entry, AGENT, 1, 5, null, false));
+            telemetry.record(2, NOW + 8, new Event.EntryApplied(entry, 1, 2, 8, null, false));
 
             String writer = span(SpanKind.PRODUCER).getSpanId();
             List<SpanData> all = live.spans();
@@ -392,10 +392,12 @@ class TelemetryTest {
         Entry entry = EventSamples.entry(EventSamples.PEER, 1);
         long second = 1_000_000_000;
         try (Telemetry telemetry = telemetry(SpanPolicy.off())) {
-            telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 1, 2, second));
+            telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 1, 2, second, null, false));
             for (long age : List.of(20, 3_600)) {
                 telemetry.record(
-                        AGENT, NOW + 60 * second, new Event.EntryApplied(entry, 1, Spread.HOPS_UNKNOWN, age * second));
+                        AGENT,
+                        NOW + 60 * second,
+                        new Event.EntryApplied(entry, 1, Spread.HOPS_UNKNOWN, age * second, null, false));
             }
             assertEquals(21, histogramSum("murmur.gossip.propagation.delay"), 1e-9);
             assertEquals(2, histogramSum("murmur.gossip.propagation.hops"));
@@ -421,7 +423,8 @@ class TelemetryTest {
             for (int i = 1; i <= 1_000; i++) {
                 Event.Agreement agreement = i % 3 == 0 ? Event.Agreement.SAME : Event.Agreement.DIFFERENT;
                 events.add(new Event.ExchangeCompleted(i, EventSamples.PEER, agreement, 17L * i * i));
-                events.add(new Event.EntryApplied(EventSamples.entry(AGENT, i), AGENT, i % 40, i * 100_000L));
+                events.add(
+                        new Event.EntryApplied(EventSamples.entry(AGENT, i), AGENT, i % 40, i * 100_000L, null, false));
             }
             for (int i = 0; i < events.size(); i++) {
                 one.record(AGENT, NOW, events.get(i));
@@ -475,7 +478,7 @@ class TelemetryTest {
     }
 
     private Telemetry telemetry(SpanPolicy policy) {
-        return Telemetry.of(live.openTelemetry(), policy, SEED);
+        return Telemetry.of(live.openTelemetry(), policy, FollowSettings.NONE, SEED);
     }
 
     private SpanData span(SpanKind kind) {

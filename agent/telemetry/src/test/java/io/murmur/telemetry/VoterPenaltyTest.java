@@ -8,6 +8,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.epoch.Epoch;
@@ -46,7 +47,7 @@ class VoterPenaltyTest {
 
     @Test
     void aNewcomerRisksThePercentageOfTenure() {
-        try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.off(), 42)) {
+        try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.off(), FollowSettings.NONE, 42)) {
             Epoch first = named(null, WeightRule.BALANCED, 1);
             assertEquals(List.of(), penalties(telemetry, first));
             assertEquals(List.of(0.1), penalties(telemetry, named(first, WeightRule.FACTORS, 2)));

@@ -24,7 +24,7 @@ public record AgentFactory(Settings settings, HierarchySettings tree, boolean hi
             // a tree spreads updates along its branches, so gossip there only repairs gaps
             GossipSettings gossip = settings.gossip();
             settings = new Settings(
-                    gossip.withQuiet(0, gossip.quietIntervalNanosMax()),
+                    gossip.withoutQuietRounds(),
                     settings.membership(),
                     settings.limits(),
                     tree.spread().allowance(gossip.intervalNanos()),

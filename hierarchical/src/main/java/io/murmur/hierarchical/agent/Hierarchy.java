@@ -80,24 +80,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     private @Nullable FlatBridge bridge;
 
     /**
-     * Creates the extension for an agent that does not vote.
+     * Creates the extension.
      *
      * @param tree the initial view of the tree, or {@link KnownTree#NONE}
      * @param store persists the hard state of elections
      * @param interner deduplicates equal values among the agents of one host
-     */
-    public Hierarchy(
-            MutableContext local,
-            HierarchySettings settings,
-            KnownTree tree,
-            ElectionStore store,
-            ValueInterner interner) {
-        this(local, settings, tree, store, interner, null);
-    }
-
-    /**
-     * Creates the extension.
-     *
      * @param decisions null if the agent takes no part in decisions
      */
     public Hierarchy(

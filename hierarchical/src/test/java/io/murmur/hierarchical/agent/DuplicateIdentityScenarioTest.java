@@ -36,8 +36,8 @@ class DuplicateIdentityScenarioTest {
 
     private void store(Swarm swarm, MemoryStore store) {
         stores.add(store);
-        swarm.extending(
-                local -> new Hierarchy(local, HierarchySettings.lan(), KnownTree.NONE, store, ValueInterner.NONE));
+        swarm.extending(local ->
+                new Hierarchy(local, HierarchySettings.lan(), KnownTree.NONE, store, ValueInterner.NONE, null));
     }
 
     private Swarm led(long seed) {

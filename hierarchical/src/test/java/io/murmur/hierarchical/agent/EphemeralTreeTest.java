@@ -11,7 +11,7 @@ import io.murmur.hierarchical.query.gather.Gathered;
 import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.TallyQuery;
 import io.murmur.hierarchical.testing.GrownTree;
-import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
@@ -40,8 +40,7 @@ class EphemeralTreeTest {
 
     private static GrownTree grown(int size, int groupMax, boolean proven) {
         Swarm empty = new Swarm(Settings.lan(), 3);
-        HierarchySettings settings =
-                HierarchySettings.lan().with(FormationSettings.lan().withGroups(groupMax, 2));
+        HierarchySettings settings = TreeSettings.withGroups(groupMax, 2);
         return new GrownTree(size, proven ? empty.proveSenders() : empty, settings).settle();
     }
 
@@ -166,7 +165,7 @@ class EphemeralTreeTest {
     void aLastingMemberTakesOverAGroupOfJobs() {
         use(grown(1, 128, true));
         int[] jobs = jobs(12);
-        swarm.act(0, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(0, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(10 * SECOND);
         swarm.crash(0);
         assertEquals(1, tree.leading(1).size());

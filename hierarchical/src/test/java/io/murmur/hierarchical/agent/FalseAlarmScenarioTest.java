@@ -56,7 +56,7 @@ class FalseAlarmScenarioTest implements SwarmPatterns.Listener {
         for (int i = 0; i < joining; i++) {
             swarm.join(running.getFirst(), running.getLast());
         }
-        running.subList(0, leaving).forEach(old -> swarm.act(old, agent -> agent.leave(swarm.nowNanos())));
+        running.subList(0, leaving).forEach(old -> swarm.act(old, agent -> agent.leave(swarm.nowNanos(), 0)));
         run(2);
         running.subList(0, leaving).forEach(swarm::crash);
         run(3);

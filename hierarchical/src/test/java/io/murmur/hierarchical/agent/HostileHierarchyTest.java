@@ -52,11 +52,12 @@ class HostileHierarchyTest {
                 Ids.of(id(0)),
                 new Half(FOUNDED + 1, List.of(contact(1))),
                 group(UNIT + 7, aboveLevel, OUTSIDER),
-                List.of());
+                List.of(),
+                null);
     }
 
     private static TreeMessage.Merge merge(long group, int level) {
-        return new TreeMessage.Merge(group, 9, group(FOUNDED, level, OUTSIDER));
+        return new TreeMessage.Merge(group, 9, group(FOUNDED, level, OUTSIDER), null);
     }
 
     private static TreeMessage.Report report(int level, long group, Descriptor self, int live, int groups) {
@@ -105,7 +106,8 @@ class HostileHierarchyTest {
         scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, split(0, GROUP, 0, 1));
         scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, split(0, GROUP, GROUP, 1));
         scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, split(0, GROUP, FOUNDED, 0));
-        scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, new TreeMessage.Merge(GROUP, 9, group(GROUP, 0, LEADER)));
+        scene.assertRejects(
+                Reason.DOES_NOT_ADD_UP, LEADER, new TreeMessage.Merge(GROUP, 9, group(GROUP, 0, LEADER), null));
     }
 
     @Test
@@ -252,7 +254,8 @@ class HostileHierarchyTest {
                 Ids.of(id(founder)),
                 new Half(half + 1, List.of(contact(1))),
                 group(UNIT + 7, 2, UNIT_LEADER),
-                List.of());
+                List.of(),
+                null);
     }
 
     // --- reports and responses -------------------------------------------------------------------------------------

@@ -79,7 +79,7 @@ class LostUnitTest {
 
     @Test
     void sendsDiscoveryToTheNodesOfItsFormerUnit() {
-        scene.receive(UNIT_LEADER, new TreeMessage.Merge(UNIT, 9, group(OTHER, 1, OTHER_NODE)));
+        scene.receive(UNIT_LEADER, new TreeMessage.Merge(UNIT, 9, group(OTHER, 1, OTHER_NODE), null));
         assertEquals(OTHER, scene.group(1));
         recipients(TreeMessage.Discovery.class);
         scene.rig.run(15 * SECOND);

@@ -2,8 +2,8 @@ package io.murmur.hierarchical.agent;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.group.ElectionStore;
-import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Agent;
@@ -21,13 +21,12 @@ class ProvenFormationTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 20, 50, 100, 200})
     void aGroupSplitsBeforeItsNewestMembersKnowTheLeader(int gapMillis) {
-        HierarchySettings settings =
-                HierarchySettings.lan().with(FormationSettings.lan().withGroups(4, 2));
+        HierarchySettings settings = TreeSettings.withGroups(4, 2);
         for (int seed = 1; seed <= Quick.runs(4); seed++) {
             Swarm swarm = new Swarm(Settings.lan(), seed)
                     .proveSenders()
                     .extending(local -> new Hierarchy(
-                            local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
+                            local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, null));
             swarm.join();
             for (int i = 1; i < AGENTS; i++) {
                 swarm.run(gapMillis * Swarm.MILLI);

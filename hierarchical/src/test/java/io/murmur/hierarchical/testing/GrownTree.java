@@ -11,7 +11,6 @@ import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.TallyQuery;
 import io.murmur.hierarchical.tree.group.ElectionStore;
-import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
@@ -39,11 +38,7 @@ public final class GrownTree {
 
     /** Starts the agents. The tree may still be forming. */
     public GrownTree(int size, int groupMax, long seed) {
-        this(
-                size,
-                Settings.lan(),
-                HierarchySettings.lan().with(FormationSettings.lan().withGroups(groupMax, 2)),
-                seed);
+        this(size, Settings.lan(), TreeSettings.withGroups(groupMax, 2), seed);
     }
 
     /** Starts agents with other settings. */
@@ -53,8 +48,8 @@ public final class GrownTree {
 
     /** Starts agents in an empty swarm. */
     public GrownTree(int size, Swarm empty, HierarchySettings settings) {
-        swarm = empty.extending(
-                local -> new Hierarchy(local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
+        swarm = empty.extending(local ->
+                new Hierarchy(local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, null));
         swarm.join();
         for (int i = 1; i < size; i++) {
             swarm.run(Swarm.SECOND / 2);

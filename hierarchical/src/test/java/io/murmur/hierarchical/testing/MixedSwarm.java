@@ -7,7 +7,6 @@ import io.murmur.hierarchical.agent.Bridged;
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
@@ -48,7 +47,7 @@ public final class MixedSwarm {
     public MixedSwarm(Settings settings, int groupMax, long seed) {
         this.settings = settings;
         this.seed = seed;
-        this.tree = HierarchySettings.lan().with(FormationSettings.lan().withGroups(groupMax, groupMax / 4 + 1));
+        this.tree = TreeSettings.withGroups(groupMax, groupMax / 4 + 1);
         this.swarm = new Swarm(settings, seed);
     }
 
@@ -73,7 +72,7 @@ public final class MixedSwarm {
 
     /** Stops an agent after it has left. */
     public void leave(int index) {
-        swarm.act(index, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(index, agent -> agent.leave(swarm.nowNanos(), 0));
         await("agent " + index + " leaves", 10, () -> swarm.agent(index).lifecycle() == Lifecycle.LEFT);
         swarm.crash(index);
     }
@@ -108,7 +107,7 @@ public final class MixedSwarm {
 
     private Hierarchy hierarchy(int index, MutableContext local) {
         MemoryStore store = stores.computeIfAbsent(index, _ -> new MemoryStore());
-        hierarchies.put(index, new Hierarchy(local, tree, KnownTree.NONE, store, ValueInterner.NONE));
+        hierarchies.put(index, new Hierarchy(local, tree, KnownTree.NONE, store, ValueInterner.NONE, null));
         return hierarchy(index);
     }
 

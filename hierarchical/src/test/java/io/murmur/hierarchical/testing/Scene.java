@@ -67,7 +67,8 @@ public final class Scene {
         rig = new Rig(
                 members,
                 Settings.lan(),
-                local -> hierarchy[0] = new Hierarchy(local, HierarchySettings.lan(), tree, store, ValueInterner.NONE),
+                local -> hierarchy[0] =
+                        new Hierarchy(local, HierarchySettings.lan(), tree, store, ValueInterner.NONE, null),
                 seeds);
     }
 

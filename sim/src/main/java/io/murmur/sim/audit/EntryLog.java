@@ -11,7 +11,6 @@ import io.murmur.sim.audit.ClientLog.Write;
 import io.murmur.sim.check.Removals;
 import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -199,12 +198,7 @@ final class EntryLog {
     }
 
     static boolean isSameValue(Entry one, Entry other) {
-        return one.kind() == other.kind()
-                && switch (one.kind()) {
-                    case INLINE -> Arrays.equals(one.value(), other.value());
-                    case REFERENCE -> one.reference().equals(other.reference());
-                    case TOMBSTONE -> false;
-                };
+        return !one.isTombstone() && one.hasSameContent(other);
     }
 
     private Copies add(Entry entry, int author, @Nullable Write write) {

@@ -6,21 +6,20 @@ import io.murmur.protocol.identity.IdentitySigner;
 import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.store.InMemoryRecordStore;
 import io.murmur.voting.census.CensusHost;
 import io.murmur.voting.census.proof.AggregateScheme;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One agent's keys and disk. Both outlast its restarts. */
-final class SimulatedHost implements CensusHost, RecordStore {
+final class SimulatedHost implements CensusHost {
     private final SimulatedRoll roll;
     private final int index;
     private final long id;
     private final ValueInterner interner;
-    private final Map<String, Bytes> disk = new TreeMap<>();
+    private final RecordStore disk = new InMemoryRecordStore();
 
     private record ReceiptSigner(SimulatedRoll roll, Bytes publicKey) implements IdentitySigner {
         @Override
@@ -83,22 +82,11 @@ final class SimulatedHost implements CensusHost, RecordStore {
 
     @Override
     public RecordStore store() {
-        return this;
+        return disk;
     }
 
     @Override
     public ValueInterner interner() {
         return interner;
-    }
-
-    @Override
-    public Map<String, Bytes> readAll() {
-        return new TreeMap<>(disk);
-    }
-
-    @Override
-    public boolean persist(Map<String, Bytes> changes) {
-        changes.forEach((name, bytes) -> disk.compute(name, (_, _) -> bytes.length() == 0 ? null : bytes));
-        return true;
     }
 }

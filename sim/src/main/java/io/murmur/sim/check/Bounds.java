@@ -1,5 +1,6 @@
 package io.murmur.sim.check;
 
+import io.murmur.config.Copy;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.oracle.Theory;
 
@@ -35,8 +36,7 @@ public record Bounds(
 
     /** Multiplies the convergence bound. An update larger than a datagram needs several datagrams for each hop. */
     public Bounds withSlowness(int times) {
-        return new Bounds(
-                times * agreementRounds, reunionRounds, deathRounds, refutationRounds, datagramsPerRound, settings);
+        return Copy.with(this, Bounds::agreementRounds, times * agreementRounds);
     }
 
     /**

@@ -3,7 +3,6 @@ package io.murmur.sim.check;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
-import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
@@ -53,8 +52,7 @@ public final class Sample {
     public void start(Swarm swarm) {
         if (!complete && swarm.plan().hierarchy() != null) {
             swarm.inspect(index -> {
-                Agent agent = swarm.agent(index);
-                if (agent != null && agent.extension() instanceof Hierarchy tree && tree.isElected()) {
+                if (swarm.hierarchy(index) instanceof Hierarchy tree && tree.isElected()) {
                     addLeader(index);
                 }
             });

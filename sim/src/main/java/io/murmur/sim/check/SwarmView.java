@@ -223,8 +223,7 @@ public class SwarmView implements ObservedSwarm {
 
     @Override
     public long group(int agent) {
-        Agent seen = swarm.agent(agent);
-        return seen != null && seen.extension() instanceof Hierarchy hierarchy ? hierarchy.persistedGroup() : 0;
+        return swarm.hierarchy(agent) instanceof Hierarchy hierarchy ? hierarchy.persistedGroup() : 0;
     }
 
     @Override
@@ -234,8 +233,7 @@ public class SwarmView implements ObservedSwarm {
 
     @Override
     public List<Long> led(int agent) {
-        Agent seen = swarm.running(agent) ? swarm.agent(agent) : null;
-        return seen != null && seen.extension() instanceof Hierarchy hierarchy
+        return swarm.running(agent) && swarm.hierarchy(agent) instanceof Hierarchy hierarchy
                 ? hierarchy.led(swarm.nowNanos())
                 : List.of();
     }

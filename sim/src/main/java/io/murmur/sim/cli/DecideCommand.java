@@ -25,15 +25,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Simulates voting: whole agents under faults, or only the agreement if some voters are Byzantine. */
 @Command(
@@ -54,15 +50,11 @@ import picocli.CommandLine.Spec;
             "2:invalid usage",
             "4:standard output cannot be written"
         })
-final class DecideCommand implements Callable<Integer> {
+final class DecideCommand extends CliCommand {
     private static final int SEEDS_MAX = 1_000_000;
 
     /** From this many voters on, a run is slow enough to warrant a warning. */
     private static final int MANY = 300;
-
-    @Spec
-    @Nullable
-    CommandSpec spec;
 
     @Option(
             names = "--agents",
@@ -143,8 +135,7 @@ final class DecideCommand implements Callable<Integer> {
                 .parallel()
                 .mapToObj(run -> DecisionsRun.of(plans.apply(firstSeed + run)))
                 .toList();
-        new DecisionsReport(results, failed -> replay(voters, failed))
-                .print(spec().commandLine().getOut());
+        new DecisionsReport(results, failed -> replay(voters, failed)).print(out());
         return finish(results);
     }
 
@@ -158,9 +149,7 @@ final class DecideCommand implements Callable<Integer> {
     private int runAgreement(VotingPlan first) throws IOException {
         int voters = first.voters();
         if (voters >= MANY) {
-            spec().commandLine()
-                    .getErr()
-                    .printf(
+            err().printf(
                             "murmur sim: every vote goes to every voter, %,d messages per round: this may take minutes%n",
                             2L * voters * (voters - 1));
         }
@@ -168,7 +157,7 @@ final class DecideCommand implements Callable<Integer> {
         for (int run = 0; run < seeds; run++) {
             results.add(VotingRun.of(first.withSeed(first.seed() + run)));
         }
-        new VotingReport(results, scenario).print(spec().commandLine().getOut());
+        new VotingReport(results, scenario).print(out());
         return finish(results);
     }
 
@@ -180,10 +169,7 @@ final class DecideCommand implements Callable<Integer> {
     }
 
     private void check() {
-        CommandSpec run = spec().parent();
-        if (run != null && !run.commandLine().getParseResult().matchedOptions().isEmpty()) {
-            throw usageError("all options must follow the word decide");
-        }
+        refuseEarlierOptions("all options must follow the word decide");
         if (seeds < 1 || seeds > SEEDS_MAX) {
             throw usageError("--seeds " + seeds + " is not within 1 to " + SEEDS_MAX);
         }
@@ -256,16 +242,5 @@ final class DecideCommand implements Callable<Integer> {
                         .setScale(0, RoundingMode.FLOOR)
                         .intValueExact()
                 : liars.intValueExact();
-    }
-
-    private CommandSpec spec() {
-        if (spec == null) {
-            throw new IllegalStateException("not called by picocli");
-        }
-        return spec;
-    }
-
-    private ParameterException usageError(@Nullable String why) {
-        return new ParameterException(spec().commandLine(), why);
     }
 }

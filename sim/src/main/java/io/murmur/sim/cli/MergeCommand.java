@@ -7,16 +7,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Merges the parts of a sweep. */
 @Command(
@@ -31,11 +27,7 @@ import picocli.CommandLine.Spec;
             "1:an invariant or expectation was violated",
             "2:invalid command, or a part is missing, unfinished, damaged, or from another sweep or build"
         })
-final class MergeCommand implements Callable<Integer> {
-    @Spec
-    @Nullable
-    CommandSpec spec;
-
+final class MergeCommand extends CliCommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "PART",
@@ -56,35 +48,27 @@ final class MergeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        CommandLine command =
-                Objects.requireNonNull(spec, "not called by picocli").commandLine();
-        check(command);
+        check();
         SweepResult whole;
         try {
             whole = SweepMerge.of(List.of(parts));
         } catch (IllegalArgumentException e) {
-            command.getErr().println("murmur sim: " + ControlCharacters.escape(String.valueOf(e.getMessage())));
+            err().println("murmur sim: " + ControlCharacters.escape(String.valueOf(e.getMessage())));
             return CommandLine.ExitCode.USAGE;
         }
         SweepOutput output = new SweepOutput(json, csv, report);
-        output.write(
-                whole,
-                output.open((message, cause) -> new ParameterException(command, message, cause)),
-                command.getOut());
+        output.write(whole, output.open((message, cause) -> new ParameterException(command(), message, cause)), out());
         return whole.failed() == 0 ? 0 : 1;
     }
 
-    private void check(CommandLine command) {
-        CommandLine parent = command.getParent();
-        if (parent != null && !parent.getParseResult().matchedOptions().isEmpty()) {
-            throw new ParameterException(command, "options must follow `merge`");
-        }
+    private void check() {
+        refuseEarlierOptions("options must follow `merge`");
         Map<String, Path> files = new LinkedHashMap<>();
         files.compute("--json", (_, _) -> json);
         files.compute("--csv", (_, _) -> csv);
         files.compute("--report", (_, _) -> report);
         ResultPrinter.check(files).ifPresent(obstacle -> {
-            throw new ParameterException(command, obstacle);
+            throw usageError(obstacle);
         });
     }
 }

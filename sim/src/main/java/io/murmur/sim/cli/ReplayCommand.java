@@ -14,20 +14,15 @@ import io.murmur.sim.signal.SpanSelection;
 import io.murmur.sim.signal.SwarmSignals;
 import io.murmur.sim.signal.Window;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HexFormat;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Repeats a simulation and shows every operation of selected agents and rounds as a span. */
 @Command(
@@ -43,14 +38,10 @@ import picocli.CommandLine.Spec;
             "1:the run hash differs, or spans were dropped",
             "2:invalid command or scenario"
         })
-final class ReplayCommand implements Callable<Integer> {
+final class ReplayCommand extends CliCommand {
     private static final int SPANS_MAX = 200_000;
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:\\.\\.(\\d{1,9}))?");
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{16}");
-
-    @Spec
-    @Nullable
-    CommandSpec spec;
 
     @Option(
             names = "--agents",
@@ -90,7 +81,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        checkOrder();
+        refuseEarlierOptions("options must follow `replay`");
         if (of != null) {
             adopt(of);
         }
@@ -109,14 +100,6 @@ final class ReplayCommand implements Callable<Integer> {
                 result = Simulation.run(swarm.withChaos(chosen, options.seed()), options, progress.text(), signals);
             }
             return show(result, identity, window, recorder);
-        }
-    }
-
-    /** Rejects options before {@code replay}: they would be parsed by the parent command and ignored. */
-    private void checkOrder() {
-        CommandSpec run = spec().parent();
-        if (run != null && !run.commandLine().getParseResult().matchedOptions().isEmpty()) {
-            throw swarm.usageError("options must follow `replay`");
         }
     }
 
@@ -141,14 +124,6 @@ final class ReplayCommand implements Callable<Integer> {
         }
         out().flush();
         return same && result.tracing().spansDropped() == 0 ? 0 : 1;
-    }
-
-    private CommandSpec spec() {
-        return Objects.requireNonNull(spec, "not called by picocli");
-    }
-
-    private PrintWriter out() {
-        return spec().commandLine().getOut();
     }
 
     /** Fills in missing options from a JSON result. */

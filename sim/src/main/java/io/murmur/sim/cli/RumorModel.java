@@ -1,6 +1,6 @@
 package io.murmur.sim.cli;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.oracle.Rumor;
 import io.murmur.sim.oracle.Theory;
@@ -18,7 +18,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the abstract model, in which an agent is one bit, with a scenario's size, fanout and loss. */
@@ -58,12 +57,11 @@ final class RumorModel {
                 || scenario.workload().deletes() > 0) {
             return "a workload of more than one update";
         }
-        Expectations known = Records.copy(
-                Expectations.ARRIVAL,
-                Map.of(
-                        "heldByAllLive", expected.heldByAllLive(),
-                        "convergedWithinRounds", expected.convergedWithinRounds(),
-                        "noLiveDeclaredDead", expected.noLiveDeclaredDead()));
+        Expectations known = Copy.of(Expectations.ARRIVAL)
+                .set(Expectations::heldByAllLive, expected.heldByAllLive())
+                .set(Expectations::convergedWithinRounds, expected.convergedWithinRounds())
+                .set(Expectations::noLiveDeclaredDead, expected.noLiveDeclaredDead())
+                .build();
         return expected.equals(known) ? null : "expectations other than convergedWithinRounds";
     }
 

@@ -1,6 +1,6 @@
 package io.murmur.sim.cli;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.sim.program.Figure;
 import io.murmur.sim.program.ProgramHungException;
 import io.murmur.sim.program.ProgramPlan;
@@ -40,7 +40,10 @@ record ScenarioExperiment(RunRequest request, Options.End end, String code, Cons
     public String subject() {
         ProgramPlan plan = request.scenario().program();
         String type = String.valueOf(Path.of(plan.type()).getFileName());
-        ProgramPlan portable = Records.copy(plan, Map.of("type", type, "path", code));
+        ProgramPlan portable = Copy.of(plan)
+                .set(ProgramPlan::type, type)
+                .set(ProgramPlan::path, code)
+                .build();
         return ScenarioWriter.text(request.scenario().withProgram(portable)) + " until " + end;
     }
 

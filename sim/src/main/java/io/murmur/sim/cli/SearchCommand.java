@@ -29,20 +29,15 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Searches random scenarios for violations. */
 @Command(
@@ -54,14 +49,10 @@ import picocli.CommandLine.Spec;
                 + " Shrinks each failure, and writes it as a scenario file.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:no scenario failed", "1:a scenario failed", "2:invalid command"})
-final class SearchCommand implements Callable<Integer> {
+final class SearchCommand extends CliCommand {
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int AGENTS_MAX = 100_000;
     private static final int THREADS_MAX = 1_024;
-
-    @Spec
-    @Nullable
-    CommandSpec spec;
 
     @Option(
             names = "--runs",
@@ -160,7 +151,7 @@ final class SearchCommand implements Callable<Integer> {
         Part mine = part();
         Space space = space();
         Scenario first = draw(seed, space);
-        PrintWriter out = command().getOut();
+        PrintWriter out = out();
         if (print) {
             out.print(ScenarioWriter.text(first));
             return 0;
@@ -176,13 +167,8 @@ final class SearchCommand implements Callable<Integer> {
         return hasFailed() ? 1 : 0;
     }
 
-    private CommandLine command() {
-        return Objects.requireNonNull(spec, "not called by picocli").commandLine();
-    }
-
     private void check() {
-        CommandLine parent = command().getParent();
-        require(parent == null || parent.getParseResult().matchedOptions().isEmpty(), "options must follow `search`");
+        refuseEarlierOptions("options must follow `search`");
         require(runs == null || runs > 0, "--runs must be positive");
         require(seconds == null || seconds > 0, "--seconds must be positive");
         require(shrinkSeconds >= 0, "--shrink-seconds must not be negative");
@@ -196,7 +182,7 @@ final class SearchCommand implements Callable<Integer> {
 
     private void require(boolean condition, String message) {
         if (!condition) {
-            throw new ParameterException(command(), message);
+            throw usageError(message);
         }
     }
 
@@ -279,9 +265,7 @@ final class SearchCommand implements Callable<Integer> {
         if (!findings.violations().isEmpty()) {
             Violation first = findings.violations().getFirst();
             String replay = save(scenario, findings);
-            command()
-                    .getOut()
-                    .printf(
+            out().printf(
                             Locale.ROOT,
                             "seed %d (%,d agents): %s%n  %s%n",
                             scenario.seed(),
@@ -323,7 +307,7 @@ final class SearchCommand implements Callable<Integer> {
         failed += findings.violations().isEmpty() ? 0 : 1;
         if (System.nanoTime() - shownNanos >= PROGRESS_NANOS) {
             shownNanos = System.nanoTime();
-            command().getErr().println("murmur sim: " + summary());
+            err().println("murmur sim: " + summary());
         }
     }
 

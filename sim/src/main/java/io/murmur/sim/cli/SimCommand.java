@@ -20,20 +20,15 @@ import io.murmur.sim.signal.SwarmSignals;
 import io.murmur.sim.signal.TracingMode;
 import io.murmur.sim.sweep.Part;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The {@code murmur sim} command, which simulates a swarm with the production protocol code. */
 @Command(
@@ -52,14 +47,10 @@ import picocli.CommandLine.Spec;
             "2:invalid command or scenario",
             "4:standard output cannot be written"
         })
-public final class SimCommand implements Callable<Integer> {
+public final class SimCommand extends CliCommand {
     private static final Logger LOG = System.getLogger(SimCommand.class.getName());
 
     private static final int PORT_MAX = 65_535;
-
-    @Spec
-    @Nullable
-    CommandSpec spec;
 
     @Option(
             names = "--agents",
@@ -151,7 +142,7 @@ public final class SimCommand implements Callable<Integer> {
         check();
         if (whatIf.isRequested()) {
             SweepOutput files = new SweepOutput(json, whatIf.csv, records.report);
-            Part part = whatIf.part(spec().commandLine());
+            Part part = whatIf.part(command());
             return new WhatIf(swarm, whatIf, agents, runs, files, part).run(out(), err()) ? 0 : 1;
         }
         Scenario restored = snapshots.scenario(swarm, err());
@@ -168,7 +159,7 @@ public final class SimCommand implements Callable<Integer> {
     /** Prints a scenario or their list. Other options are rejected because the output would not reflect them. */
     private int print() {
         String name = listScenarios ? null : swarm.scenario;
-        if (spec().commandLine().getParseResult().matchedOptions().size() > (name == null ? 1 : 2)) {
+        if (command().getParseResult().matchedOptions().size() > (name == null ? 1 : 2)) {
             throw swarm.usageError(
                     listScenarios
                             ? "--list-scenarios cannot be combined with other options"
@@ -203,8 +194,8 @@ public final class SimCommand implements Callable<Integer> {
         if (error != null) {
             throw swarm.usageError(error);
         }
-        whatIf.check(spec().commandLine());
-        snapshots.check(spec().commandLine(), runs);
+        whatIf.check(command());
+        snapshots.check(command(), runs);
         Map<String, Path> files = records.files();
         if (snapshots.save != null) {
             files.put("--save", snapshots.save);
@@ -213,7 +204,7 @@ public final class SimCommand implements Callable<Integer> {
             files.put("--csv", whatIf.csv);
         }
         if (json != null) {
-            Part part = whatIf.part(spec().commandLine());
+            Part part = whatIf.part(command());
             json = part != null && Files.isDirectory(json) ? json.resolve(part.fileName()) : json;
             files.put("--json", json);
         }
@@ -223,18 +214,6 @@ public final class SimCommand implements Callable<Integer> {
         ResultPrinter.check(files).ifPresent(obstacle -> {
             throw swarm.usageError(obstacle);
         });
-    }
-
-    private CommandSpec spec() {
-        return Objects.requireNonNull(spec, "not called by picocli");
-    }
-
-    private PrintWriter out() {
-        return spec().commandLine().getOut();
-    }
-
-    private PrintWriter err() {
-        return spec().commandLine().getErr();
     }
 
     private boolean protocol(Scenario chosen) {

@@ -1,9 +1,9 @@
 package io.murmur.sim.decide;
 
+import io.murmur.config.Copy;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.voting.chain.DecisionSettings;
 import io.murmur.voting.epoch.Epoch;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -73,8 +73,7 @@ public record DecisionsPlan(
 
     /** Returns a copy with another seed. */
     public DecisionsPlan withSeed(long other) {
-        return new DecisionsPlan(
-                voters, observers, settings, tree, nat, questions, faults, troubles, countersign, other);
+        return Copy.with(this, DecisionsPlan::seed, other);
     }
 
     /** Returns the total number of agents. */
@@ -84,12 +83,16 @@ public record DecisionsPlan(
 
     /** Returns a copy with the drawn questions and faults instead of its troubles. */
     DecisionsPlan with(List<QuestionBatch> drawnQuestions, List<DecisionsFault> drawnFaults) {
-        List<QuestionBatch> allQuestions = new ArrayList<>(questions);
-        allQuestions.addAll(drawnQuestions);
-        List<DecisionsFault> allFaults =
-                Stream.concat(faults.stream(), drawnFaults.stream()).toList();
-        return new DecisionsPlan(
-                voters, observers, settings, tree, nat, allQuestions, allFaults, Set.of(), countersign, seed);
+        return Copy.of(this)
+                .set(
+                        DecisionsPlan::questions,
+                        Stream.concat(questions.stream(), drawnQuestions.stream())
+                                .toList())
+                .set(
+                        DecisionsPlan::faults,
+                        Stream.concat(faults.stream(), drawnFaults.stream()).toList())
+                .set(DecisionsPlan::troubles, Set.of())
+                .build();
     }
 
     /** Returns when the last fault ends and the last question is due. */

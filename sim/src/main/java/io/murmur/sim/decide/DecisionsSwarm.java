@@ -1,7 +1,8 @@
 package io.murmur.sim.decide;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.RecordStore;
@@ -27,7 +28,6 @@ import io.murmur.voting.chain.DecisionEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -41,7 +41,10 @@ import java.util.stream.Stream;
 final class DecisionsSwarm implements AutoCloseable {
     private static final long FASTEST_NANOS = Timeline.MILLI / 4;
     private static final long SLOWEST_NANOS = 3 * Timeline.MILLI;
-    private static final MachinePlan SINGLE_CORES = Records.copy(MachinePlan.NONE, Map.of("agents", 1, "cores", 1));
+    private static final MachinePlan SINGLE_CORES = Copy.of(MachinePlan.NONE)
+            .set(MachinePlan::agents, 1)
+            .set(MachinePlan::cores, 1)
+            .build();
 
     private final DecisionsPlan plan;
     private final BiConsumer<DecidingAgent, DecisionEvent.Decided> onResult;
@@ -75,7 +78,7 @@ final class DecisionsSwarm implements AutoCloseable {
         return new Plan(
                 0,
                 plan.agents(),
-                lan.with(lan.gossip().withConvergenceSamples(0)),
+                Copy.with(lan, Settings::gossip, Copy.with(lan.gossip(), GossipSettings::convergenceSamples, 0)),
                 plan.tree(),
                 TimingKind.NETWORK,
                 plan.seed(),

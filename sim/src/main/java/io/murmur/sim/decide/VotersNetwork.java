@@ -1,5 +1,6 @@
 package io.murmur.sim.decide;
 
+import io.murmur.config.Copy;
 import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.NetworkConditions;
 import java.util.ArrayList;
@@ -26,10 +27,11 @@ final class VotersNetwork {
         this.sent = new int[size];
         this.timelyNanos = start.timelyNanos();
         long slowestNanos = start.slowestNanos(seed);
-        unstable = NetworkConditions.reliable(
-                        seed, new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos))
-                .withLoss(start.loss(seed))
-                .withDuplication(0.02);
+        Latency slow = new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos);
+        unstable = Copy.of(NetworkConditions.reliable(seed, slow))
+                .set(NetworkConditions::loss, start.loss(seed))
+                .set(NetworkConditions::duplication, 0.02)
+                .build();
         fast = NetworkConditions.reliable(seed, new Latency.Uniform(Timeline.MILLI, UnstableNetwork.FAST_NANOS));
         timely = fast.withLoss(0.02);
         cut = unstable.with(UnstableNetwork.sides(seed));

@@ -1,5 +1,6 @@
 package io.murmur.sim.decide;
 
+import io.murmur.config.Copy;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.chain.DecisionSettings;
 import io.murmur.voting.epoch.Epoch;
@@ -56,12 +57,7 @@ public record VotingPlan(
 
     /** Returns a copy with another seed. */
     public VotingPlan withSeed(long other) {
-        return new VotingPlan(voters, groups, network, crashes, breaks, other);
-    }
-
-    /** Returns a copy without broken rules. */
-    public VotingPlan withoutBrokenRules() {
-        return new VotingPlan(voters, groups, network, crashes, Set.of(), seed);
+        return Copy.with(this, VotingPlan::seed, other);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import io.murmur.config.Copy;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
@@ -87,17 +88,11 @@ final class Disks {
         }
 
         Saved with(Entries saved) {
-            return new Saved(
-                    saved.state,
-                    saved.history,
-                    incarnation,
-                    saved.lastVersion,
-                    elections,
-                    group,
-                    term,
-                    tree,
-                    peers,
-                    dead);
+            return Copy.of(this)
+                    .set(Saved::state, saved.state)
+                    .set(Saved::history, saved.history)
+                    .set(Saved::lastVersion, saved.lastVersion)
+                    .build();
         }
 
         /** Returns an empty disk, with only what an agent needs to keep its identity. */

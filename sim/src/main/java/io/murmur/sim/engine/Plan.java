@@ -100,67 +100,6 @@ public record Plan(
         settings = AgentFactory.of(settings, hierarchy).settings();
     }
 
-    /** Creates a plan whose tree, if any, starts without leaders. */
-    public Plan(
-            int agents,
-            int capacity,
-            Settings settings,
-            @Nullable HierarchySettings hierarchy,
-            TimingKind timing,
-            long seed,
-            int threads,
-            int shardSize,
-            NetworkConditions conditions) {
-        this(
-                agents,
-                capacity,
-                settings,
-                hierarchy,
-                timing,
-                seed,
-                threads,
-                shardSize,
-                conditions,
-                Start.FORMED,
-                FactPlan.NONE,
-                0,
-                MachinePlan.NONE,
-                JobPlan.NONE,
-                List.of(),
-                null,
-                null);
-    }
-
-    /** Returns a copy in which each agent retains up to {@code max} pair keys. */
-    public Plan withPairs(int max) {
-        return with(start, max);
-    }
-
-    public Plan withStart(Start another) {
-        return with(another, pairsMax);
-    }
-
-    private Plan with(Start another, int max) {
-        return new Plan(
-                agents,
-                capacity,
-                settings,
-                hierarchy,
-                timing,
-                seed,
-                threads,
-                shardSize,
-                conditions,
-                another,
-                facts,
-                max,
-                machines,
-                jobs,
-                limitsByAgent,
-                swarmCapacity,
-                programs);
-    }
-
     /** Returns whether the preformed tree of this size is stable, so that no group or unit has to split first. */
     public static boolean canStartElected(int agents, HierarchySettings hierarchy) {
         return agents <= ELECTED_AGENTS_MAX && hierarchy.formation().groupMax() >= GroupLayout.MEMBERS;

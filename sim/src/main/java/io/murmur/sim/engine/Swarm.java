@@ -4,6 +4,7 @@ import static io.murmur.protocol.random.SplitMix64.mix;
 
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -593,6 +594,12 @@ public final class Swarm implements AutoCloseable {
     /** Returns an agent, running or not, or null if it has never started. */
     public @Nullable Agent agent(int index) {
         return shardOf(index).agent(localIndex(index));
+    }
+
+    /** Returns an agent's part in the tree, or null if the swarm is flat or the agent has never started. */
+    public @Nullable Hierarchy hierarchy(int index) {
+        Agent agent = agent(index);
+        return agent != null && agent.extension() instanceof Hierarchy tree ? tree : null;
     }
 
     /** Passes every agent's index to an action, on all threads. The action must not change agents. */

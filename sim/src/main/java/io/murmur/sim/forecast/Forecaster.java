@@ -151,8 +151,7 @@ public final class Forecaster {
     }
 
     private long groupOf(int index) {
-        Agent agent = swarm.agent(index);
-        Descriptor group = agent != null && agent.extension() instanceof Hierarchy hierarchy
+        Descriptor group = swarm.hierarchy(index) instanceof Hierarchy hierarchy
                 ? hierarchy.tree().unit(0)
                 : null;
         return group == null ? 0 : group.group();

@@ -1,10 +1,15 @@
 package io.murmur.sim.forecast;
 
+import io.murmur.config.Copy;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.sim.engine.JobPlan;
+import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.Regions;
 import java.util.List;
 
@@ -36,30 +41,26 @@ public record SwarmSpec(
 
     /** Returns a copy with a different number of agents. */
     public SwarmSpec withAgents(int number) {
-        return new SwarmSpec(number, zones, settings, within, between, loss, writesPerSecond);
+        return Copy.with(this, SwarmSpec::agents, number);
     }
 
     /** Returns a copy without one zone and its agents. */
     public SwarmSpec withoutZone() {
-        return new SwarmSpec(agents - agents / zones, zones - 1, settings, within, between, loss, writesPerSecond);
+        return Copy.of(this)
+                .set(SwarmSpec::agents, agents - agents / zones)
+                .set(SwarmSpec::zones, zones - 1)
+                .build();
     }
 
     /** Returns a copy with a different write rate. */
     public SwarmSpec withWrites(double perSecond) {
-        return new SwarmSpec(agents, zones, settings, within, between, loss, perSecond);
+        return Copy.with(this, SwarmSpec::writesPerSecond, perSecond);
     }
 
     /** Describes everything that determines the outcome, except the seed. */
     public String subject() {
-        return new SwarmSpec(
-                        agents,
-                        zones,
-                        new AgentSettings(settings.settings(), settings.hierarchy(), settings.pairsMax(), List.of()),
-                        within,
-                        between,
-                        loss,
-                        writesPerSecond)
-                .toString();
+        AgentSettings effective = Copy.with(settings, AgentSettings::leftOut, List.of());
+        return Copy.with(this, SwarmSpec::settings, effective).toString();
     }
 
     /** Returns the number of consecutive agents per zone. The remainder wraps around to the first zone. */
@@ -69,20 +70,27 @@ public record SwarmSpec(
 
     Plan plan(long seed, int threads) {
         Regions regions = new Regions(zones, block(), zones > 1, between);
-        NetworkConditions conditions = new NetworkConditions(seed, loss, 0, 0, within, regions, List.of());
+        NetworkConditions conditions =
+                new NetworkConditions(seed, loss, 0, 0, within, regions, List.of(), Obstacles.NONE, 0);
         HierarchySettings tree = settings.hierarchy();
         boolean elected = tree != null && Plan.canStartElected(agents, tree);
         return new Plan(
-                        agents,
-                        agents,
-                        settings.settings(),
-                        tree,
-                        TimingKind.NETWORK,
-                        seed,
-                        threads,
-                        Plan.shardSize(agents, TimingKind.NETWORK),
-                        conditions)
-                .withStart(elected ? Plan.Start.AT_REST : Plan.Start.FORMED)
-                .withPairs(settings.pairsMax());
+                agents,
+                agents,
+                settings.settings(),
+                tree,
+                TimingKind.NETWORK,
+                seed,
+                threads,
+                Plan.shardSize(agents, TimingKind.NETWORK),
+                conditions,
+                elected ? Plan.Start.AT_REST : Plan.Start.FORMED,
+                FactPlan.NONE,
+                settings.pairsMax(),
+                MachinePlan.NONE,
+                JobPlan.NONE,
+                List.of(),
+                null,
+                null);
     }
 }

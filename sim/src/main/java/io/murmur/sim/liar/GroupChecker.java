@@ -2,7 +2,6 @@ package io.murmur.sim.liar;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.model.Descriptor;
-import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
@@ -68,8 +67,7 @@ public final class GroupChecker implements Expectation {
 
     private void forEachAgent(ObjIntConsumer<Hierarchy> action) {
         for (int index = 0; index < swarm.capacity(); index++) {
-            Agent agent = swarm.running(index) ? swarm.agent(index) : null;
-            if (agent != null && agent.extension() instanceof Hierarchy hierarchy) {
+            if (swarm.running(index) && swarm.hierarchy(index) instanceof Hierarchy hierarchy) {
                 action.accept(hierarchy, index);
             }
         }

@@ -106,7 +106,7 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
                         election(new ElectionMessage.Vote(id, Math.min(later, term + 1), liar, Slice.NONE, newest)));
             case 5 -> List.of(election(new ElectionMessage.Removal(id, later, 1)));
             case 6 -> signed(split(term));
-            case 7 -> signed(new TreeMessage.Merge(id, term, sibling()));
+            case 7 -> signed(new TreeMessage.Merge(id, term, sibling(), null));
             case 8 -> List.of(TreeCodec.wrap(fictitiousTree()));
             case 9 -> List.of(TreeCodec.wrap(fictitiousReport()));
             case 10 ->
@@ -161,7 +161,8 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
         TreeMessage.Split.Half other = new TreeMessage.Split.Half(newId(), List.of(leader));
         Descriptor parent = tree.unit(group.level() + 1);
         Descriptor above = parent == null ? invented(group.level() + 1) : parent.brief();
-        return new TreeMessage.Split(group.level(), group.group(), term, side, half, Ids.NONE, other, above, List.of());
+        return new TreeMessage.Split(
+                group.level(), group.group(), term, side, half, Ids.NONE, other, above, List.of(), null);
     }
 
     /** Returns another group of the same unit, or an invented one. */

@@ -2,7 +2,6 @@ package io.murmur.sim.live;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.model.Descriptor;
-import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.engine.Swarm;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -60,8 +59,7 @@ final class LiveTree {
     LiveTree(Swarm swarm) {
         groupOf = new int[swarm.capacity()];
         for (int index = 0; index < groupOf.length; index++) {
-            Agent agent = swarm.agent(index);
-            if (agent != null && agent.extension() instanceof Hierarchy hierarchy) {
+            if (swarm.hierarchy(index) instanceof Hierarchy hierarchy) {
                 boolean runs = swarm.running(index);
                 List<Long> led = runs ? hierarchy.led(swarm.nowNanos()) : List.of();
                 groupOf[index] = add(

@@ -2,6 +2,7 @@ package io.murmur.sim.network;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.config.Copy;
 import io.murmur.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,17 +46,6 @@ public record NetworkConditions(
         cuts = List.copyOf(cuts);
     }
 
-    public NetworkConditions(
-            long seed,
-            double loss,
-            double duplication,
-            double reordering,
-            Latency latency,
-            Regions regions,
-            List<Cut> cuts) {
-        this(seed, loss, duplication, reordering, latency, regions, cuts, Obstacles.NONE, 0);
-    }
-
     private static void requireShare(String name, double share) {
         if (!(share >= 0 && share <= 1)) {
             throw new IllegalArgumentException(name + " " + share + " is not a share, 0 to 1");
@@ -64,7 +54,7 @@ public record NetworkConditions(
 
     /** Returns a network with latency but no faults. */
     public static NetworkConditions reliable(long seed, Latency latency) {
-        return new NetworkConditions(seed, 0, 0, 0, latency, Regions.one(latency), List.of());
+        return new NetworkConditions(seed, 0, 0, 0, latency, Regions.one(latency), List.of(), Obstacles.NONE, 0);
     }
 
     /** Returns whether every datagram arrives exactly once and is never delayed for reordering. */
@@ -146,31 +136,17 @@ public record NetworkConditions(
     }
 
     public NetworkConditions withLoss(double share) {
-        return new NetworkConditions(
-                seed, share, duplication, reordering, latency, regions, cuts, obstacles, bandwidth);
+        return Copy.with(this, NetworkConditions::loss, share);
     }
 
     /** Returns a network that also drops this fraction of the datagrams to and from an area. */
     public NetworkConditions withLoss(Area area, double share) {
-        return new NetworkConditions(
-                seed,
-                loss,
-                duplication,
-                reordering,
-                latency,
-                regions.withLoss(area, share),
-                cuts,
-                obstacles,
-                bandwidth);
-    }
-
-    public NetworkConditions withDuplication(double share) {
-        return new NetworkConditions(seed, loss, share, reordering, latency, regions, cuts, obstacles, bandwidth);
+        return Copy.with(this, NetworkConditions::regions, regions.withLoss(area, share));
     }
 
     public NetworkConditions with(Cut cut) {
         List<Cut> more = new ArrayList<>(cuts);
         more.add(cut);
-        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, more, obstacles, bandwidth);
+        return Copy.with(this, NetworkConditions::cuts, more);
     }
 }

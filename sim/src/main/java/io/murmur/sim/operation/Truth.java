@@ -168,10 +168,7 @@ final class Truth {
             }
         }
         live.stream().forEach(index -> {
-            Agent agent = swarm.agent(index);
-            Roster roster = agent != null && agent.extension() instanceof Hierarchy tree
-                    ? led.get(tree.persistedGroup())
-                    : null;
+            Roster roster = swarm.hierarchy(index) instanceof Hierarchy tree ? led.get(tree.persistedGroup()) : null;
             if (roster != null && !roster.isLive(swarm.population().id(index))) {
                 doubtedRounds[index] = round;
             }

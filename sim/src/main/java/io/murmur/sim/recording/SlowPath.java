@@ -22,8 +22,4 @@ public record SlowPath(int update, double writtenMillis, List<Hop> hops, int mis
      * @param why a human-readable cause of the delay
      */
     public record Hop(int from, int to, double atMillis, double waitedMillis, String why) {}
-
-    double millis() {
-        return hops.isEmpty() ? 0 : hops.getLast().atMillis();
-    }
 }

@@ -151,8 +151,7 @@ final class FaultTargets {
     }
 
     private boolean hasRole(int index, Fault.Role role) {
-        Agent agent = swarm.agent(index);
-        Descriptor group = agent != null && agent.extension() instanceof Hierarchy hierarchy
+        Descriptor group = swarm.hierarchy(index) instanceof Hierarchy hierarchy
                 ? hierarchy.tree().unit(0)
                 : null;
         int node = group == null ? -1 : group.numberOf(swarm.population().id(index));

@@ -2,7 +2,6 @@ package io.murmur.sim.run;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.election.HardState;
-import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import java.util.HashMap;
@@ -124,8 +123,7 @@ final class LastingLeaders {
     }
 
     private @Nullable Hierarchy tree(int index) {
-        Agent agent = swarm.running(index) ? swarm.agent(index) : null;
-        return agent != null && agent.extension() instanceof Hierarchy tree ? tree : null;
+        return swarm.running(index) ? swarm.hierarchy(index) : null;
     }
 
     private void add(String rule, String what) {

@@ -3,7 +3,6 @@ package io.murmur.sim.run;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.MissingGroup;
-import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
@@ -47,8 +46,7 @@ final class LostGroupCheck implements Expectation {
     @Override
     public void check() {
         for (int index = 0; index < swarm.lasting() && swarm.rounds() <= forgetRound; index++) {
-            Agent agent = swarm.agent(index);
-            if (agent != null && agent.extension() instanceof Hierarchy hierarchy) {
+            if (swarm.hierarchy(index) instanceof Hierarchy hierarchy) {
                 for (int level = 0; level <= hierarchy.tree().top(); level++) {
                     Descriptor unit = hierarchy.tree().unit(level);
                     long id = level == 0 ? hierarchy.persistedGroup() : unit == null ? 0 : unit.group();
@@ -71,11 +69,6 @@ final class LostGroupCheck implements Expectation {
                 }
             }
         }
-    }
-
-    @Override
-    public boolean isOver() {
-        return true;
     }
 
     @Override

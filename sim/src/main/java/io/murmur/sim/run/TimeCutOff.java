@@ -1,7 +1,6 @@
 package io.murmur.sim.run;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.scenario.Fault;
@@ -26,8 +25,9 @@ public record TimeCutOff(double share, double peak, boolean overstated) {
             int members = 0;
             int cutOff = 0;
             for (int index : agents.toArray()) {
-                Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
-                if (agent != null && agent.extension() instanceof Hierarchy tree && tree.persistedGroup() != 0) {
+                if (UpdateTracker.judged(swarm, index)
+                        && swarm.hierarchy(index) instanceof Hierarchy tree
+                        && tree.persistedGroup() != 0) {
                     members++;
                     cutOff += tree.isCutOff() ? 1 : 0;
                 }

@@ -80,7 +80,7 @@ final class TreeChecks {
     }
 
     private int count(int index) {
-        Hierarchy hierarchy = index < 0 ? null : hierarchy(index);
+        Hierarchy hierarchy = index < 0 ? null : swarm.hierarchy(index);
         Descriptor top = hierarchy == null
                 ? null
                 : hierarchy.tree().unit(hierarchy.tree().top());
@@ -99,7 +99,7 @@ final class TreeChecks {
         return Symptom.of(
                 "agents that list a lost group",
                 () -> UpdateTracker.judged(swarm).filter(index -> {
-                    Hierarchy hierarchy = hierarchy(index);
+                    Hierarchy hierarchy = swarm.hierarchy(index);
                     return hierarchy != null && !hierarchy.view().lost().isEmpty();
                 }));
     }
@@ -124,17 +124,6 @@ final class TreeChecks {
     }
 
     private static List<Member> peers(Agent agent) {
-        List<Member> peers = new ArrayList<>();
-        agent.roster().forEach(member -> {
-            if (member.status().live() && member.id() != agent.id()) {
-                peers.add(member);
-            }
-        });
-        return peers;
-    }
-
-    private @Nullable Hierarchy hierarchy(int index) {
-        Agent agent = swarm.agent(index);
-        return agent != null && agent.extension() instanceof Hierarchy hierarchy ? hierarchy : null;
+        return agent.roster().select(member -> member.status().live() && member.id() != agent.id());
     }
 }

@@ -120,15 +120,7 @@ final class UpdateTracker {
          */
         private boolean holdsValue(Entry entry) {
             Entry held = state.get(entry.key());
-            return holds(entry) || (held != null && held.kind() == entry.kind() && hasSameValue(held, entry));
-        }
-
-        private static boolean hasSameValue(Entry one, Entry other) {
-            return switch (one.kind()) {
-                case INLINE -> Arrays.equals(one.value(), other.value());
-                case REFERENCE -> one.reference().equals(other.reference());
-                case TOMBSTONE -> false;
-            };
+            return holds(entry) || (held != null && !held.isTombstone() && held.hasSameContent(entry));
         }
     }
 

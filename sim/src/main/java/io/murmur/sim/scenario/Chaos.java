@@ -2,12 +2,11 @@ package io.murmur.sim.scenario;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.TimingKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Generates random faults of every kind. The strength is both the fraction of the time for which each kind is active
@@ -42,17 +41,16 @@ public final class Chaos {
 
     /** Returns the fault-free base scenario for chaos, in which applications write in every round. */
     public static Scenario baseline(int agents, int fanout, TimingKind timing, double loss) {
-        Map<String, ?> recovery = Map.of("allKnownWithinRounds", RECOVERY_ROUNDS / 2, "noWriteLost", true);
-        return Scenario.update(agents, fanout, timing, loss)
-                .with(Map.of(
-                        "name",
-                        "chaos",
-                        "roundsMax",
-                        FROM + ROUNDS + RECOVERY_ROUNDS,
-                        "workload",
-                        Records.copy(Workload.ONE_UPDATE, Map.of("to", FROM + ROUNDS)),
-                        "expectations",
-                        Records.copy(Expectations.ARRIVAL, recovery)));
+        Expectations recovery = Copy.of(Expectations.ARRIVAL)
+                .set(Expectations::allKnownWithinRounds, RECOVERY_ROUNDS / 2)
+                .set(Expectations::noWriteLost, true)
+                .build();
+        return Copy.of(Scenario.update(agents, fanout, timing, loss))
+                .set(Scenario::name, "chaos")
+                .set(Scenario::roundsMax, FROM + ROUNDS + RECOVERY_ROUNDS)
+                .set(Scenario::workload, Copy.with(Workload.ONE_UPDATE, Workload::to, FROM + ROUNDS))
+                .set(Scenario::expectations, recovery)
+                .build();
     }
 
     /**
@@ -91,7 +89,7 @@ public final class Chaos {
                 faults.add(new Fault.Restart(to, flag));
             }
             case 1 -> {
-                faults.add(new Fault.Leave(from, 0, count, false, List.of()));
+                faults.add(new Fault.Leave(Rounds.at(from), 0, count, false, false, List.of()));
                 faults.add(new Fault.Restart(to, flag));
             }
             case 2 -> faults.add(new Fault.Partition(rounds, strength, flag, List.of()));

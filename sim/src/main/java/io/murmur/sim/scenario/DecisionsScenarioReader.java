@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.sim.decide.CountersignPlan;
 import io.murmur.sim.decide.DecisionsFault;
 import io.murmur.sim.decide.DecisionsPlan;
@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -91,7 +90,7 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
                 file.observers(),
                 retention(file, usual),
                 file.groupMax()
-                        .map(groupMax -> Records.copy(Tuning.NONE, Map.of("groupMax", groupMax))
+                        .map(groupMax -> Copy.with(Tuning.NONE, Tuning::groupMax, groupMax)
                                 .hierarchy())
                         .orElse(null),
                 file.nat(),

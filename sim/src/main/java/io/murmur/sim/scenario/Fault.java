@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.sim.format.Key;
 import io.murmur.sim.format.Kind;
 import io.murmur.sim.format.Kinds;
@@ -125,7 +125,7 @@ public sealed interface Fault {
 
     /** Returns a copy that affects other rounds. */
     default Fault during(Rounds others) {
-        return (Fault) Records.with((Record) this, others);
+        return Copy.with(this, Fault::rounds, others);
     }
 
     /** Returns a copy that is delayed by a number of rounds. */
@@ -189,11 +189,6 @@ public sealed interface Fault {
             if (of == Victims.LEADERS && count > 0) {
                 throw new IllegalArgumentException("a crash of leaders needs a share of the leaders, not a count");
             }
-        }
-
-        /** Crashes {@code count} agents in one round. */
-        public static Crash at(int round, int count) {
-            return new Crash(Rounds.at(round), 0, count, Victims.AGENTS, List.of());
         }
     }
 
@@ -302,10 +297,6 @@ public sealed interface Fault {
             @Key("whether all join through the initial agents, as if they had the same seed list")
             boolean first)
             implements Fault {
-        /** Creates a fault in which each agent joins through different members. */
-        public Join(int from, int to, int perRound, double share) {
-            this(new Rounds(from, to), perRound, share, false);
-        }
 
         /** Returns how many agents join before a round, given the number of running agents and of occupied places. */
         public int joining(int running, int occupied, int places) {
@@ -341,15 +332,6 @@ public sealed interface Fault {
             if (inTurn && count == 0) {
                 throw new IllegalArgumentException("inTurn needs a count");
             }
-        }
-
-        public Leave(int at, double share, int count, boolean inTurn, List<String> regions) {
-            this(Rounds.at(at), share, count, inTurn, false, regions);
-        }
-
-        /** Creates a fault in which a fraction of the agents leave. */
-        public Leave(int at, double share) {
-            this(at, share, 0, false, List.of());
         }
     }
 
@@ -512,10 +494,5 @@ public sealed interface Fault {
             implements Fault {
         /** The end of lies that last as long as the run. */
         public static final int NEVER = Key.ROUNDS_MAX;
-
-        /** Creates a fault in which any agents tamper with their datagrams. */
-        public Lie(int from, int to, double share, int count, List<String> regions) {
-            this(new Rounds(from, to), share, count, Behaviour.TAMPERING, Role.AGENTS, regions);
-        }
     }
 }

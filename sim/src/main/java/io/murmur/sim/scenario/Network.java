@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.sim.format.Key;
 import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.NetworkConditions;
@@ -8,7 +8,6 @@ import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.Regions;
 import io.murmur.sim.network.Way;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -48,16 +47,12 @@ public record Network(
     /** A local network, with a median latency of 0.5 ms and a 99th percentile of 2 ms. */
     public static final Network LAN = lan(new Latency.LogNormal(MILLI / 2, 2 * MILLI));
 
-    public Network(double loss, double duplication, double reordering, Latency latency, Regions regions) {
-        this(loss, duplication, reordering, latency, 0, regions, Obstacles.NONE);
-    }
-
     private static Network lan(Latency latency) {
-        return new Network(0, 0, 0, latency, Regions.one(latency));
+        return new Network(0, 0, 0, latency, 0, Regions.one(latency), Obstacles.NONE);
     }
 
     public Network withLoss(double share) {
-        return Records.copy(this, Map.of("loss", share));
+        return Copy.with(this, Network::loss, share);
     }
 
     /** Returns the loss rate of the worst link. */

@@ -2,9 +2,8 @@ package io.murmur.sim.scenario;
 
 import static io.murmur.sim.engine.Plan.ELECTED_AGENTS_MAX;
 import static io.murmur.sim.format.Key.AGENTS_MAX;
-import static java.util.Map.entry;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
@@ -22,9 +21,7 @@ import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.program.ProgramPlan;
 import io.murmur.sim.program.SwarmPrograms;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -195,19 +192,15 @@ public record Scenario(
 
     /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
     public static Scenario update(int agents, int fanout, TimingKind timing, double loss) {
-        return DEFAULT.with(Map.of(
-                "name", UPDATE,
-                "agents", agents,
-                "places", agents,
-                "fanout", fanout,
-                "timing", timing,
-                "roundsMax", roundsMax(agents, fanout, loss),
-                "network", Network.LAN.withLoss(loss)));
-    }
-
-    /** Returns a copy with other values for the named components. */
-    Scenario with(Map<String, ?> changes) {
-        return Records.copy(this, changes);
+        return Copy.of(DEFAULT)
+                .set(Scenario::name, UPDATE)
+                .set(Scenario::agents, agents)
+                .set(Scenario::places, agents)
+                .set(Scenario::fanout, fanout)
+                .set(Scenario::timing, timing)
+                .set(Scenario::roundsMax, roundsMax(agents, fanout, loss))
+                .set(Scenario::network, Network.LAN.withLoss(loss))
+                .build();
     }
 
     private static int roundsMax(int agents, int fanout, double loss) {
@@ -227,13 +220,11 @@ public record Scenario(
         if (faults.stream().anyMatch(fault -> fault instanceof Fault.Join join && join.share() > 0)) {
             return grownTo(number);
         }
-        return with(Map.of(
-                "agents",
-                number,
-                "places",
-                number + places - agents,
-                "roundsMax",
-                Math.max(roundsMax, roundsNeeded(number, fanout, network.loss()))));
+        return Copy.of(this)
+                .set(Scenario::agents, number)
+                .set(Scenario::places, number + places - agents)
+                .set(Scenario::roundsMax, Math.max(roundsMax, roundsNeeded(number, fanout, network.loss())))
+                .build();
     }
 
     private Scenario grownTo(int number) {
@@ -245,15 +236,19 @@ public record Scenario(
                 .mapToInt(Fault::to)
                 .max()
                 .orElse(0);
-        return with(Map.of(
-                "places", number,
-                "roundsMax", roundsMax + Math.max(0, end - quiescentFrom()),
-                "faults", longer));
+        return Copy.of(this)
+                .set(Scenario::places, number)
+                .set(Scenario::roundsMax, roundsMax + Math.max(0, end - quiescentFrom()))
+                .set(Scenario::faults, longer)
+                .build();
     }
 
     /** Returns a copy with other faults and another {@code roundsMax}. */
     public Scenario withFaults(List<Fault> others, int end) {
-        return with(Map.of("faults", others, "roundsMax", end));
+        return Copy.of(this)
+                .set(Scenario::faults, others)
+                .set(Scenario::roundsMax, end)
+                .build();
     }
 
     /**
@@ -273,31 +268,31 @@ public record Scenario(
         if (jobs.isSet() || others.jobs.isSet()) {
             throw new IllegalArgumentException("a saved swarm cannot start another scenario if either has jobs");
         }
-        Network links = Records.copy(
-                others.network,
-                Map.of(
-                        "loss", network.loss(),
-                        "duplication", network.duplication(),
-                        "reordering", network.reordering()));
+        Network links = Copy.of(others.network)
+                .set(Network::loss, network.loss())
+                .set(Network::duplication, network.duplication())
+                .set(Network::reordering, network.reordering())
+                .build();
         int needed = others.roundsNeeded(others.agents, fanout, network.loss());
-        return others.with(Map.ofEntries(
-                entry("name", name),
-                entry("summary", summary),
-                entry("bootstrap", Bootstrap.KNOWN),
-                entry("fanout", fanout),
-                entry("roundsMax", Math.max(roundsMax, needed)),
-                entry("network", links),
-                entry("workload", workload),
-                entry("jobs", jobs),
-                entry("flood", flood),
-                entry("program", program),
-                entry("operations", operations),
-                entry("faults", faults),
-                entry("expectations", expectations)));
+        return Copy.of(others)
+                .set(Scenario::name, name)
+                .set(Scenario::summary, summary)
+                .set(Scenario::bootstrap, Bootstrap.KNOWN)
+                .set(Scenario::fanout, fanout)
+                .set(Scenario::roundsMax, Math.max(roundsMax, needed))
+                .set(Scenario::network, links)
+                .set(Scenario::workload, workload)
+                .set(Scenario::jobs, jobs)
+                .set(Scenario::flood, flood)
+                .set(Scenario::program, program)
+                .set(Scenario::operations, operations)
+                .set(Scenario::faults, faults)
+                .set(Scenario::expectations, expectations)
+                .build();
     }
 
     public Scenario withProgram(ProgramPlan another) {
-        return with(Map.of("program", another));
+        return Copy.with(this, Scenario::program, another);
     }
 
     /**
@@ -317,29 +312,33 @@ public record Scenario(
     }
 
     public Scenario withSeed(long another) {
-        return with(Map.of("seed", another));
+        return Copy.with(this, Scenario::seed, another);
     }
 
     public Scenario withFanout(int contacts) {
-        return with(Map.of("fanout", contacts));
+        return Copy.with(this, Scenario::fanout, contacts);
     }
 
     /** Returns a copy with another topology. If the tree has to elect its leaders, writes wait for that. */
     public Scenario withTopology(Topology kind) {
         boolean elects = kind == Topology.HIERARCHICAL && topology == Topology.FLAT && !bootstrap.isAtRest();
         int settle = elects ? SETTLE_ROUNDS : 0;
-        return with(Map.of("topology", kind, "roundsMax", roundsMax + settle, "workload", workload.delayedBy(settle)));
+        return Copy.of(this)
+                .set(Scenario::topology, kind)
+                .set(Scenario::roundsMax, roundsMax + settle)
+                .set(Scenario::workload, workload.delayedBy(settle))
+                .build();
     }
 
     /** Returns a copy with another start. Elected leaders imply a tree, in which writes need not wait. */
     public Scenario withBootstrap(Bootstrap kind) {
-        return with(Map.of(
-                "bootstrap",
-                kind,
-                "roundsMax",
-                roundsMax + (kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0),
-                "topology",
-                kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology));
+        return Copy.of(this)
+                .set(Scenario::bootstrap, kind)
+                .set(
+                        Scenario::roundsMax,
+                        roundsMax + (kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0))
+                .set(Scenario::topology, kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology)
+                .build();
     }
 
     /** Returns a copy whose writes wait until a swarm has joined through its seeds, or has split its groups to size. */
@@ -347,17 +346,21 @@ public record Scenario(
         HierarchySettings tree = hierarchy();
         boolean splits = tree != null && !Plan.startsWithinBounds(agents, tree);
         int rounds = bootstrap != Bootstrap.SEEDS && !splits ? 0 : tree == null ? JOIN_ROUNDS : FORM_ROUNDS;
-        return with(Map.of("roundsMax", roundsMax + rounds, "workload", workload.delayedBy(rounds)));
+        return Copy.of(this)
+                .set(Scenario::roundsMax, roundsMax + rounds)
+                .set(Scenario::workload, workload.delayedBy(rounds))
+                .build();
     }
 
     public Scenario withTiming(TimingKind kind) {
-        return with(Map.of("timing", kind));
+        return Copy.with(this, Scenario::timing, kind);
     }
 
     public Scenario withLoss(double share) {
-        return with(Map.of(
-                "roundsMax", Math.max(roundsMax, roundsNeeded(agents, fanout, share)),
-                "network", network.withLoss(share)));
+        return Copy.of(this)
+                .set(Scenario::roundsMax, Math.max(roundsMax, roundsNeeded(agents, fanout, share)))
+                .set(Scenario::network, network.withLoss(share))
+                .build();
     }
 
     /** Returns the settings of all agents. In a tree, the send limit comes from the tree's settings. */
@@ -470,17 +473,24 @@ public record Scenario(
             Rounds always = new Rounds(0, Fault.Lie.NEVER);
             all.add(new Fault.Lie(always, 0, 1, Behaviour.HIDING, Fault.Role.AGENTS, List.of()));
         }
-        Map<String, Object> changes = new HashMap<>(share == null ? Map.of() : Map.of("share", share, "count", 0));
-        if (behaviour != null) {
-            changes.put("behaviour", behaviour);
+        if (share != null) {
+            all.replaceAll(fault -> fault instanceof Fault.Lie lie
+                    ? Copy.of(lie)
+                            .set(Fault.Lie::share, share)
+                            .set(Fault.Lie::count, 0)
+                            .build()
+                    : fault);
         }
-        all.replaceAll(fault -> fault instanceof Fault.Lie lie ? Records.copy(lie, changes) : fault);
+        if (behaviour != null) {
+            all.replaceAll(
+                    fault -> fault instanceof Fault.Lie lie ? Copy.with(lie, Fault.Lie::behaviour, behaviour) : fault);
+        }
         return withFaults(all, roundsMax);
     }
 
     /** Returns a copy whose agents use pair keys, or do not. */
     public Scenario withPairKeys(boolean used) {
-        return with(Map.of("tuning", Records.copy(tuning, Map.of("pairKeys", used))));
+        return Copy.with(this, Scenario::tuning, Copy.with(tuning, Tuning::pairKeys, used));
     }
 
     /** Returns the longest simulated time that the run can take, with the time that it skips. */

@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.config.text.Yaml;
 import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.hierarchical.query.gather.question.Criteria;
@@ -14,7 +14,6 @@ import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.Regions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +25,7 @@ final class ScenarioBinder extends KeyBinder<Scenario> {
     private final List<List<Fault>> repetitions = new ArrayList<>();
 
     ScenarioBinder(YamlNode file, String name) {
-        super(file, Records.copy(Scenario.DEFAULT, Map.of("name", name)));
+        super(file, Copy.with(Scenario.DEFAULT, Scenario::name, name));
     }
 
     /** Returns the scenario, with one fault for each repetition. */
@@ -110,9 +109,10 @@ final class ScenarioBinder extends KeyBinder<Scenario> {
                 return layout.regions((Latency) earlier("network.latency"));
             }
             case Operation operation -> {
-                return Records.copy(
-                        (Record) operation,
-                        Map.of("at", operation.at().stream().sorted().toList()));
+                return Copy.with(
+                        operation,
+                        Operation::at,
+                        operation.at().stream().sorted().toList());
             }
             case Fault fault -> {
                 FaultSchedule schedule = fill(FaultSchedule.DEFAULT, mapping(node), path);

@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.hierarchical.tree.election.ElectionSettings;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
@@ -13,7 +13,6 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.sim.format.Key;
 import io.murmur.sim.format.Property;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,11 +121,10 @@ public record Tuning(
     }
 
     private static Limits limited(Limits all, int entries, long memoryBytes) {
-        return Records.copy(
-                all,
-                Map.of(
-                        "entriesMax", entries == 0 ? all.entriesMax() : entries,
-                        "memoryBytesMax", memoryBytes == 0 ? all.memoryBytesMax() : memoryBytes));
+        return Copy.of(all)
+                .set(Limits::entriesMax, entries == 0 ? all.entriesMax() : entries)
+                .set(Limits::memoryBytesMax, memoryBytes == 0 ? all.memoryBytesMax() : memoryBytes)
+                .build();
     }
 
     /** Returns the number of pair keys that an agent retains; 0 if it uses none. */
@@ -137,7 +135,10 @@ public record Tuning(
     /** Returns the settings of all agents. */
     public Settings settings(int fanout) {
         Settings lan = Settings.lan();
-        GossipSettings gossip = lan.gossip().withFanout(fanout).withConvergenceSamples(0);
+        GossipSettings gossip = Copy.of(lan.gossip())
+                .set(GossipSettings::fanout, fanout)
+                .set(GossipSettings::convergenceSamples, 0)
+                .build();
 
         return new Settings(
                 tuned(gossip),
@@ -157,48 +158,55 @@ public record Tuning(
         SpreadSettings spread = lan.spread();
         FormationSettings formation = slowed(lan.formation());
         return new HierarchySettings(
-                spread.withBounds(bandwidth == 0 ? spread.bandwidth() : bandwidth, payloadsMax, datagramsMax),
+                Copy.of(spread)
+                        .set(SpreadSettings::bandwidth, bandwidth == 0 ? spread.bandwidth() : bandwidth)
+                        .set(SpreadSettings::payloadsMax, payloadsMax)
+                        .set(SpreadSettings::datagramsMax, datagramsMax)
+                        .build(),
                 slowed(lan.election()),
-                groupMax == 0 ? formation : formation.withGroups(groupMax, groupMax / 4),
+                groupMax == 0
+                        ? formation
+                        : Copy.of(formation)
+                                .set(FormationSettings::groupMax, groupMax)
+                                .set(FormationSettings::groupMin, groupMax / 4)
+                                .build(),
                 lan.priority(),
                 lan.intervalNanos());
     }
 
     private MembershipSettings slowed(MembershipSettings lan) {
-        return Records.copy(
-                lan,
-                Map.of(
-                        "probeIntervalNanos",
-                        lan.probeIntervalNanos() * slowdown,
-                        "forgetNanos",
-                        forgetNanos(lan.forgetNanos())));
+        return Copy.of(lan)
+                .set(MembershipSettings::probeIntervalNanos, lan.probeIntervalNanos() * slowdown)
+                .set(MembershipSettings::forgetNanos, forgetNanos(lan.forgetNanos()))
+                .build();
     }
 
     private ElectionSettings slowed(ElectionSettings lan) {
-        return Records.copy(
-                lan,
-                Map.of(
-                        "heartbeatNanos", lan.heartbeatNanos() * slowdown,
-                        "leaseNanos", lan.leaseNanos() * slowdown));
+        return Copy.of(lan)
+                .set(ElectionSettings::heartbeatNanos, lan.heartbeatNanos() * slowdown)
+                .set(ElectionSettings::leaseNanos, lan.leaseNanos() * slowdown)
+                .build();
     }
 
     private FormationSettings slowed(FormationSettings lan) {
-        return Records.copy(
-                lan,
-                Map.of(
-                        "reportNanos", lan.reportNanos() * slowdown,
-                        "vanishedNanos", lan.vanishedNanos() * slowdown,
-                        "orphanNanos", lan.orphanNanos() * slowdown,
-                        "forgetNanos", forgetNanos(lan.forgetNanos())));
+        return Copy.of(lan)
+                .set(FormationSettings::reportNanos, lan.reportNanos() * slowdown)
+                .set(FormationSettings::vanishedNanos, lan.vanishedNanos() * slowdown)
+                .set(FormationSettings::orphanNanos, lan.orphanNanos() * slowdown)
+                .set(FormationSettings::forgetNanos, forgetNanos(lan.forgetNanos()))
+                .build();
     }
 
     private GossipSettings tuned(GossipSettings gossip) {
-        return Records.copy(
-                gossip,
-                Map.of(
-                        "newsMax", newsMax == 0 ? gossip.newsMax() : newsMax,
-                        "tombstoneNanos", tombstoneMillis == 0 ? gossip.tombstoneNanos() : tombstoneMillis * MILLI,
-                        "horizonNanos", tombstoneMillis == 0 && forgetMillis == 0 ? gossip.horizonNanos() : 0,
-                        "contentBytesMax", eagerBytesMax == 0 ? gossip.contentBytesMax() : eagerBytesMax));
+        return Copy.of(gossip)
+                .set(GossipSettings::newsMax, newsMax == 0 ? gossip.newsMax() : newsMax)
+                .set(
+                        GossipSettings::tombstoneNanos,
+                        tombstoneMillis == 0 ? gossip.tombstoneNanos() : tombstoneMillis * MILLI)
+                .set(
+                        GossipSettings::horizonNanos,
+                        tombstoneMillis == 0 && forgetMillis == 0 ? gossip.horizonNanos() : 0)
+                .set(GossipSettings::contentBytesMax, eagerBytesMax == 0 ? gossip.contentBytesMax() : eagerBytesMax)
+                .build();
     }
 }

@@ -1,12 +1,11 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Limits;
 import io.murmur.sim.format.Key;
 import io.murmur.sim.format.Property;
 import io.murmur.sim.merging.MergingPlan;
-import java.util.Map;
 import java.util.stream.LongStream;
 
 /** The writes of applications. Each write goes to a random agent. */
@@ -105,7 +104,11 @@ public record Workload(
     /** Returns a copy that is delayed by a number of rounds. */
     Workload delayedBy(int rounds) {
         int deletesStart = deletesFrom == 0 ? 0 : deletesFrom + rounds;
-        return Records.copy(this, Map.of("from", from + rounds, "to", to + rounds, "deletesFrom", deletesStart));
+        return Copy.of(this)
+                .set(Workload::from, from + rounds)
+                .set(Workload::to, to + rounds)
+                .set(Workload::deletesFrom, deletesStart)
+                .build();
     }
 
     /** Returns whether writes precede a round. */

@@ -33,10 +33,6 @@ public final class Search {
         this.timedOut = timedOut;
     }
 
-    public static List<Violation> violations(Scenario scenario) {
-        return findings(scenario).violations();
-    }
-
     /** Runs a scenario with its own seed. An exception counts as a violation. */
     public static Findings findings(Scenario scenario) {
         try {

@@ -15,9 +15,6 @@ public sealed interface Metric {
     /** Returns the metric's name in the registry. */
     String name();
 
-    /** Returns the unit, in UCUM. */
-    String unit();
-
     /** Returns the attributes that identify the series within its metric. */
     Map<String, String> attributes();
 

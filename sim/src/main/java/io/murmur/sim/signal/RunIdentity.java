@@ -1,6 +1,5 @@
 package io.murmur.sim.signal;
 
-import io.murmur.sim.engine.Population;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.sdk.resources.Resource;
@@ -16,11 +15,6 @@ import java.util.function.IntToLongFunction;
  */
 public record RunIdentity(String scenario, long seed, int partitions, IntToLongFunction ids) {
     private static final String SWARM = "simulation";
-
-    /** Identifies a run without voters. */
-    public RunIdentity(String scenario, long seed, int partitions) {
-        this(scenario, seed, partitions, index -> Population.id(seed, index));
-    }
 
     /** Returns the resource for metrics: the entire swarm as one agent whose id is the seed. */
     AgentResource swarm() {

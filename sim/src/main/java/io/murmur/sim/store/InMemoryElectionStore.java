@@ -24,12 +24,6 @@ public final class InMemoryElectionStore implements ElectionStore {
         swarmTerm = term;
     }
 
-    public InMemoryElectionStore copy() {
-        InMemoryElectionStore copy = new InMemoryElectionStore();
-        copy.restore(elections, group, swarmTerm, tree);
-        return copy;
-    }
-
     @Override
     public HardState load(long of, Configuration founding) {
         return elections.computeIfAbsent(of, fresh -> HardState.fresh(founding));

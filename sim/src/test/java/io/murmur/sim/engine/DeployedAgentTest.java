@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.Copy;
 import io.murmur.config.text.ConfigException;
 import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.agent.Bridged;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sim.scenario.Scenario;
@@ -34,8 +36,10 @@ final class DeployedAgentTest {
         Config config = ConfigReader.read(
                 "murmur.yaml", "swarm: {topology: " + topology.name().toLowerCase(Locale.ROOT) + "}", Map.of());
         AgentFactory deployed = config.factory();
-        Settings settings =
-                deployed.settings().with(deployed.settings().gossip().withConvergenceSamples(0));
+        Settings settings = Copy.with(
+                deployed.settings(),
+                Settings::gossip,
+                Copy.with(deployed.settings().gossip(), GossipSettings::convergenceSamples, 0));
 
         assertEquals(
                 new AgentFactory(settings, deployed.tree(), deployed.hierarchical()),
@@ -65,7 +69,8 @@ final class DeployedAgentTest {
 
     private static Plan plan(Topology topology) {
         Scenario scenario = Scenario.update(AGENTS, 0, TimingKind.NETWORK, 0).withTopology(topology);
-        return new Plan(
+        return Copy.with(
+                Plans.plain(
                         AGENTS,
                         AGENTS + 1,
                         scenario.settings(),
@@ -74,7 +79,8 @@ final class DeployedAgentTest {
                         1,
                         1,
                         AGENTS + 1,
-                        scenario.network().conditions(1))
-                .withStart(Plan.Start.AT_REST);
+                        scenario.network().conditions(1)),
+                Plan::start,
+                Plan.Start.AT_REST);
     }
 }

@@ -2,8 +2,10 @@ package io.murmur.sim.engine;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.config.Copy;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.MissingGroup;
@@ -50,10 +52,14 @@ final class SmallTree implements AutoCloseable {
             EventSink events) {
         Scenario scenario = Scenario.update(capacity, 0, timing, 0).withTopology(Topology.HIERARCHICAL);
         HierarchySettings lan = Objects.requireNonNull(scenario.hierarchy());
-        HierarchySettings small = lan.with(lan.formation().withGroups(groupMax, groupMin));
+        FormationSettings groups = Copy.of(lan.formation())
+                .set(FormationSettings::groupMax, groupMax)
+                .set(FormationSettings::groupMin, groupMin)
+                .build();
+        HierarchySettings small = Copy.with(lan, HierarchySettings::formation, groups);
         NetworkConditions network = scenario.network().conditions(seed);
-        Plan plan = new Plan(0, capacity, scenario.settings(), small, timing, seed, 1, capacity, network);
-        swarm = new Swarm(plan.withPairs(pairKeys ? capacity : 0), (first, count) -> events);
+        Plan plan = Plans.plain(0, capacity, scenario.settings(), small, timing, seed, 1, capacity, network);
+        swarm = new Swarm(Copy.with(plan, Plan::pairsMax, pairKeys ? capacity : 0), (first, count) -> events);
     }
 
     private SmallTree(Plan plan) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
@@ -19,7 +19,6 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.Topology;
 import io.murmur.sim.scenario.Tuning;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +65,10 @@ class WholenessScenarioTest {
                         formation.relays()),
                 lan.priority(),
                 lan.intervalNanos());
-        Plan plan = new Plan(
+        Plan plan = Plans.plain(
                 AGENTS,
                 AGENTS,
-                Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_MILLIS))
+                Copy.with(Tuning.NONE, Tuning::tombstoneMillis, RETENTION_MILLIS)
                         .settings(0),
                 hierarchy,
                 TimingKind.LOCKSTEP,

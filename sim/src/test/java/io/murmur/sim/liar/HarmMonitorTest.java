@@ -2,6 +2,7 @@ package io.murmur.sim.liar;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.config.Copy;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
@@ -10,6 +11,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Plan;
+import io.murmur.sim.engine.Plans;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.TimingKind;
@@ -35,7 +37,7 @@ class HarmMonitorTest {
 
     private static Swarm swarm() {
         Scenario flat = Scenario.update(AGENTS, 0, TimingKind.LOCKSTEP, 0);
-        Plan plan = new Plan(
+        Plan plan = Plans.plain(
                 AGENTS,
                 AGENTS,
                 flat.settings(),
@@ -45,7 +47,7 @@ class HarmMonitorTest {
                 1,
                 AGENTS,
                 flat.network().conditions(1));
-        return new Swarm(plan.withPairs(AGENTS), (_, _) -> EventSink.none());
+        return new Swarm(Copy.with(plan, Plan::pairsMax, AGENTS), (_, _) -> EventSink.none());
     }
 
     @AfterEach

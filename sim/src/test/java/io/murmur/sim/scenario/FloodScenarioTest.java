@@ -32,14 +32,17 @@ class FloodScenarioTest {
     @CsvSource({"flat", "hierarchical"})
     @Tag("thorough")
     void writesArriveInTimeAndNoQuietOneIsRefused(String topology) {
-        assertEquals(List.of(), Search.violations(flooded(topology, "agents: 3, from: 10, to: 60")));
+        assertEquals(
+                List.of(),
+                Search.findings(flooded(topology, "agents: 3, from: 10, to: 60"))
+                        .violations());
     }
 
     @Test
     void theCheckCatchesLag() {
         assertEquals(
                 List.of("a flood delays no write"),
-                Search.violations(flooded("flat", "agents: 2, from: 5, lagRoundsMax: 1")).stream()
+                Search.findings(flooded("flat", "agents: 2, from: 5, lagRoundsMax: 1")).violations().stream()
                         .map(Violation::invariant)
                         .toList());
     }

@@ -13,7 +13,7 @@ import io.murmur.sim.audit.ClientLog;
 import io.murmur.sim.audit.DataAudit;
 import io.murmur.sim.check.Removals;
 import io.murmur.sim.check.Violation;
-import io.murmur.sim.engine.Plan;
+import io.murmur.sim.engine.Plans;
 import io.murmur.sim.engine.Swarm;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ class HandoverAuditScenarioTest {
     private final ClientLog clients = new ClientLog();
     private boolean hearsReports = true;
     private final Swarm swarm = new Swarm(
-            new Plan(
+            Plans.plain(
                     2,
                     3,
                     scenario.settings(),

@@ -55,7 +55,7 @@ class JobsScenarioTest {
     }
 
     private static List<?> violationsInTinyGroups(int agents, long seed, String jobs) {
-        return Search.violations(ScenarioReader.parse("test", "test.yaml", """
+        return Search.findings(ScenarioReader.parse("test", "test.yaml", """
                 agents: %d
                 seed: %d
                 bootstrap: resting
@@ -64,7 +64,8 @@ class JobsScenarioTest {
                 roundsMax: 1200
                 settings: {groupMax: 8}
                 jobs: {%s, from: 10, lifetimeRounds: 10, adds: true}
-                """.formatted(agents, seed, jobs)));
+                """.formatted(agents, seed, jobs)))
+                .violations();
     }
 
     /** The jobs split five servers into one and four, and the one then merges the others. */
@@ -85,7 +86,9 @@ class JobsScenarioTest {
     @Test
     @Tag("thorough")
     void membersThatAreCutOffAsTheirGroupMergesAreNotOmitted() {
-        assertEquals(List.of(), Search.violations(ScenarioReader.parse("test", "test.yaml", """
+        assertEquals(
+                List.of(),
+                Search.findings(ScenarioReader.parse("test", "test.yaml", """
                 agents: 8
                 seed: 504019
                 timing: network
@@ -104,7 +107,7 @@ class JobsScenarioTest {
                   - {kind: pause, from: 55, to: 85, share: 0.1}
                   - {kind: partition, from: 68, to: 168, share: 0.5, oneWay: true}
                 expectations: {heldByAllLive: false, healthyWithinRounds: 600, omittedRoundsMax: 25, dataIsSafe: true}
-                """)));
+                """)).violations());
     }
 
     @Test
@@ -121,8 +124,8 @@ class JobsScenarioTest {
     @Tag("thorough")
     void theShrinkerRemovesJobs() {
         Scenario failing = servers("flat", BATCH + ", ephemeral: false");
-        Scenario small =
-                Shrinker.shrink(failing, each -> !Search.violations(each).isEmpty(), () -> false);
+        Scenario small = Shrinker.shrink(
+                failing, each -> !Search.findings(each).violations().isEmpty(), () -> false);
         assertEquals(1, small.jobs().count());
     }
 

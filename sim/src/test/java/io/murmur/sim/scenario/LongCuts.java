@@ -1,12 +1,9 @@
 package io.murmur.sim.scenario;
 
-import static java.util.Map.entry;
-
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.sim.engine.TimingKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 
 /**
@@ -23,8 +20,10 @@ final class LongCuts {
     private static final int CALM_ROUNDS = 600;
 
     /** All agents converge. An invariant checks that no agent drops a key that was not deleted. */
-    private static final Expectations CONVERGED =
-            Records.copy(Expectations.ARRIVAL, Map.of("allKnownWithinRounds", CALM_ROUNDS, "noWriteLost", true));
+    private static final Expectations CONVERGED = Copy.of(Expectations.ARRIVAL)
+            .set(Expectations::allKnownWithinRounds, CALM_ROUNDS)
+            .set(Expectations::noWriteLost, true)
+            .build();
 
     private LongCuts() {}
 
@@ -40,44 +39,40 @@ final class LongCuts {
         for (int changes = 2 + random.nextInt(5); changes > 0; changes--) {
             faults.add(change(random, CUT_FROM + random.nextInt(length)));
         }
-        return Scenario.DEFAULT.with(Map.ofEntries(
-                entry("name", "long-cut"),
-                entry("agents", agents),
-                entry("places", agents + 10),
-                entry("bootstrap", Bootstrap.KNOWN),
-                entry("topology", Topology.FLAT),
-                entry("fanout", 0),
-                entry("timing", random.nextBoolean() ? TimingKind.LOCKSTEP : TimingKind.NETWORK),
-                entry("seed", seed),
-                entry("roundsMax", CUT_FROM + length + 2 * CALM_ROUNDS),
-                entry(
-                        "tuning",
-                        Records.copy(Tuning.NONE, Map.of("tombstoneMillis", RETENTION_ROUNDS * MILLIS_PER_ROUND))),
-                entry("network", Network.LAN.withLoss(loss)),
-                entry(
-                        "workload",
-                        Records.copy(
-                                Workload.ONE_UPDATE,
-                                Map.of(
-                                        "to",
-                                        CUT_FROM + RETENTION_ROUNDS,
-                                        "valueBytes",
-                                        20,
-                                        "keys",
-                                        300,
-                                        "deletes",
-                                        0.3))),
-                entry("faults", faults),
-                entry("expectations", CONVERGED)));
+        return Copy.of(Scenario.DEFAULT)
+                .set(Scenario::name, "long-cut")
+                .set(Scenario::agents, agents)
+                .set(Scenario::places, agents + 10)
+                .set(Scenario::bootstrap, Bootstrap.KNOWN)
+                .set(Scenario::topology, Topology.FLAT)
+                .set(Scenario::fanout, 0)
+                .set(Scenario::timing, random.nextBoolean() ? TimingKind.LOCKSTEP : TimingKind.NETWORK)
+                .set(Scenario::seed, seed)
+                .set(Scenario::roundsMax, CUT_FROM + length + 2 * CALM_ROUNDS)
+                .set(
+                        Scenario::tuning,
+                        Copy.with(Tuning.NONE, Tuning::tombstoneMillis, RETENTION_ROUNDS * MILLIS_PER_ROUND))
+                .set(Scenario::network, Network.LAN.withLoss(loss))
+                .set(
+                        Scenario::workload,
+                        Copy.of(Workload.ONE_UPDATE)
+                                .set(Workload::to, CUT_FROM + RETENTION_ROUNDS)
+                                .set(Workload::valueBytes, 20)
+                                .set(Workload::keys, 300)
+                                .set(Workload::deletes, 0.3)
+                                .build())
+                .set(Scenario::faults, faults)
+                .set(Scenario::expectations, CONVERGED)
+                .build();
     }
 
     /** Returns a random membership change. */
     private static Fault change(Random random, int round) {
         int count = 1 + random.nextInt(3);
         return switch (random.nextInt(5)) {
-            case 0, 1 -> new Fault.Join(round, round + 1, count, 0);
-            case 2 -> new Fault.Leave(round, 0.15 * count);
-            case 3 -> Fault.Crash.at(round, 1);
+            case 0, 1 -> new Fault.Join(new Rounds(round, round + 1), count, 0, false);
+            case 2 -> new Fault.Leave(Rounds.at(round), 0.15 * count, 0, false, false, List.of());
+            case 3 -> Faults.crash(round, 1);
             default -> new Fault.Restart(round, random.nextBoolean());
         };
     }

@@ -1,17 +1,16 @@
 package io.murmur.sim.scenario;
 
-import static java.util.Map.entry;
-
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.membership.MembershipSettings;
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.liar.Behaviour;
 import io.murmur.sim.network.Latency;
+import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.Regions;
 import io.murmur.sim.network.Ways;
 import java.util.List;
-import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -34,29 +33,19 @@ final class RandomScenarios {
     private static final int RECOVERY_ROUNDS = 600;
 
     /** All writes arrive, membership converges, and no write is dropped silently. */
-    private static final Expectations RECOVERED = Records.copy(
-            Expectations.ARRIVAL,
-            Map.of(
-                    "deadKnownWithinRounds",
-                    RECOVERY_ROUNDS,
-                    "allKnownWithinRounds",
-                    RECOVERY_ROUNDS,
-                    "noWriteLost",
-                    true));
+    private static final Expectations RECOVERED = Copy.of(Expectations.ARRIVAL)
+            .set(Expectations::deadKnownWithinRounds, RECOVERY_ROUNDS)
+            .set(Expectations::allKnownWithinRounds, RECOVERY_ROUNDS)
+            .set(Expectations::noWriteLost, true)
+            .build();
     /** If no member stays dead, every tombstone is also collected and no deleted key reappears. */
-    private static final Expectations COLLECTED = Records.copy(
-            Expectations.ARRIVAL,
-            Map.of(
-                    "deadKnownWithinRounds",
-                    RECOVERY_ROUNDS,
-                    "allKnownWithinRounds",
-                    RECOVERY_ROUNDS,
-                    "keysGoneWithinRounds",
-                    RECOVERY_ROUNDS,
-                    "keysStayGoneForRounds",
-                    RECOVERY_ROUNDS / 4,
-                    "noWriteLost",
-                    true));
+    private static final Expectations COLLECTED = Copy.of(Expectations.ARRIVAL)
+            .set(Expectations::deadKnownWithinRounds, RECOVERY_ROUNDS)
+            .set(Expectations::allKnownWithinRounds, RECOVERY_ROUNDS)
+            .set(Expectations::keysGoneWithinRounds, RECOVERY_ROUNDS)
+            .set(Expectations::keysStayGoneForRounds, RECOVERY_ROUNDS / 4)
+            .set(Expectations::noWriteLost, true)
+            .build();
 
     private RandomScenarios() {}
 
@@ -87,30 +76,31 @@ final class RandomScenarios {
             Workload workload,
             List<Fault> faults) {
         boolean collects = seed % 3 == 0;
-        Tuning tuning = Records.copy(Tuning.NONE, Map.of("tombstoneMillis", collects ? RETENTION_MILLIS : 0));
+        Tuning tuning = Copy.with(Tuning.NONE, Tuning::tombstoneMillis, collects ? RETENTION_MILLIS : 0);
         int roundsMax = FAULT_ROUNDS + 2 * RECOVERY_ROUNDS;
         List<Fault> possible = faults.stream()
                 .filter(fault -> !collects || !(fault instanceof Fault.Lie)) // a false watermark can drop old entries
                 .toList();
-        return Scenario.DEFAULT.with(Map.ofEntries(
-                entry("name", "random"),
-                entry("agents", agents),
-                entry("places", agents + 5),
-                entry("bootstrap", bootstrap),
-                entry("topology", Topology.FLAT),
-                entry("fanout", fanout),
-                entry("timing", timing),
-                entry("seed", seed),
-                entry("roundsMax", roundsMax),
-                entry("tuning", tuning),
-                entry("network", network),
-                entry("workload", workload),
-                entry("faults", possible),
-                entry(
-                        "expectations",
+        return Copy.of(Scenario.DEFAULT)
+                .set(Scenario::name, "random")
+                .set(Scenario::agents, agents)
+                .set(Scenario::places, agents + 5)
+                .set(Scenario::bootstrap, bootstrap)
+                .set(Scenario::topology, Topology.FLAT)
+                .set(Scenario::fanout, fanout)
+                .set(Scenario::timing, timing)
+                .set(Scenario::seed, seed)
+                .set(Scenario::roundsMax, roundsMax)
+                .set(Scenario::tuning, tuning)
+                .set(Scenario::network, network)
+                .set(Scenario::workload, workload)
+                .set(Scenario::faults, possible)
+                .set(
+                        Scenario::expectations,
                         collects && faults.stream().noneMatch(RandomScenarios::leavesDeadMembers)
                                 ? COLLECTED
-                                : RECOVERED)));
+                                : RECOVERED)
+                .build();
     }
 
     /** Returns whether a member may stay dead: it crashed, never existed, or left unnoticed. */
@@ -124,7 +114,13 @@ final class RandomScenarios {
                 .as((least, more) -> new Latency.Uniform(least * MILLI, (least + more) * MILLI));
         return Combinators.combine(share(0.1), share(0.3), share(0.3), latency)
                 .as((loss, duplication, reordering, way) -> new Network(
-                        loss, duplication, reordering, way, new Regions(REGIONS, 3, false, way, Ways.ALIKE)));
+                        loss,
+                        duplication,
+                        reordering,
+                        way,
+                        0,
+                        new Regions(REGIONS, 3, false, way, Ways.ALIKE),
+                        Obstacles.NONE));
     }
 
     private static Arbitrary<Workload> workload() {
@@ -134,9 +130,13 @@ final class RandomScenarios {
                         Arbitraries.integers().between(0, 1_500),
                         Arbitraries.of(0, 10, 50),
                         share(0.5))
-                .as((to, perRound, bytes, keys, deletes) -> Records.copy(
-                        Workload.ONE_UPDATE,
-                        Map.of("to", to, "perRound", perRound, "valueBytes", bytes, "keys", keys, "deletes", deletes)));
+                .as((to, perRound, bytes, keys, deletes) -> Copy.of(Workload.ONE_UPDATE)
+                        .set(Workload::to, to)
+                        .set(Workload::perRound, perRound)
+                        .set(Workload::valueBytes, bytes)
+                        .set(Workload::keys, keys)
+                        .set(Workload::deletes, deletes)
+                        .build());
     }
 
     private static Arbitrary<Fault> fault() {
@@ -158,18 +158,18 @@ final class RandomScenarios {
         int to = from + length;
         Rounds rounds = new Rounds(from, to);
         return switch (kind) {
-            case 0 -> Fault.Crash.at(from, 1 + count / 7);
+            case 0 -> Faults.crash(from, 1 + count / 7);
             case 1 -> new Fault.Restart(from, flag);
             case 2 -> new Fault.Partition(rounds, share, flag, where);
             case 3 -> new Fault.Loss(rounds, share, where);
-            case 4 -> new Fault.Join(from, from + 1 + count / 7, 1, 0);
-            case 5 -> new Fault.Leave(from, share / 4, 0, false, where);
+            case 4 -> new Fault.Join(new Rounds(from, from + 1 + count / 7), 1, 0, false);
+            case 5 -> new Fault.Leave(Rounds.at(from), share / 4, 0, false, false, where);
             case 6 -> new Fault.Hostile(rounds, count);
             case 7 -> new Fault.Sleep(rounds, share, 0, false, where);
             case 8 -> new Fault.Slow(rounds, share, 0, 2 + count / 5, where);
             case 9 -> new Fault.FullDisk(rounds, share, 0, where);
             case 10 -> new Fault.Clock(rounds, share, 3 * count, false, where);
-            default -> new Fault.Lie(from, to, share / 4, 0, where);
+            default -> new Fault.Lie(new Rounds(from, to), share / 4, 0, Behaviour.TAMPERING, Fault.Role.AGENTS, where);
         };
     }
 

@@ -39,7 +39,7 @@ class ScenarioReaderTest {
         assertEquals(Workload.ONE_UPDATE, scenario.workload());
         assertEquals(Expectations.ARRIVAL, scenario.expectations());
         assertEquals(
-                List.of(Fault.Crash.at(3, 2), new Fault.Partition(new Rounds(5, 9), 0.5, true, List.of())),
+                List.of(Faults.crash(3, 2), new Fault.Partition(new Rounds(5, 9), 0.5, true, List.of())),
                 scenario.faults());
     }
 
@@ -57,7 +57,7 @@ class ScenarioReaderTest {
         assertEquals(1, larger.agents());
         assertEquals(20, larger.places());
         // 1, 2, 3, 4, 6, 9, 13, 19, 20
-        assertEquals(List.of(new Fault.Join(2, 10, 1, 0.5)), larger.faults());
+        assertEquals(List.of(new Fault.Join(new Rounds(2, 10), 1, 0.5, false)), larger.faults());
         assertEquals(101, larger.roundsMax());
     }
 
@@ -70,7 +70,8 @@ class ScenarioReaderTest {
                   - {kind: join, from: 9, to: 12, first: true}
                 """);
         assertEquals(
-                List.of(new Fault.Join(2, 9, 1, 0), new Fault.Join(new Rounds(9, 12), 1, 0, true)), scenario.faults());
+                List.of(new Fault.Join(new Rounds(2, 9), 1, 0, false), new Fault.Join(new Rounds(9, 12), 1, 0, true)),
+                scenario.faults());
     }
 
     @Test
@@ -181,7 +182,7 @@ class ScenarioReaderTest {
                   - {<<: *one, at: 7}
                   - *one
                 """);
-        assertEquals(List.of(Fault.Crash.at(3, 2), Fault.Crash.at(7, 2), Fault.Crash.at(3, 2)), scenario.faults());
+        assertEquals(List.of(Faults.crash(3, 2), Faults.crash(7, 2), Faults.crash(3, 2)), scenario.faults());
     }
 
     @Test
@@ -193,9 +194,9 @@ class ScenarioReaderTest {
                 """);
         assertEquals(
                 List.of(
-                        new Fault.Leave(5, 0, 2, true, List.of()),
-                        new Fault.Leave(25, 0, 2, true, List.of()),
-                        new Fault.Leave(45, 0, 2, true, List.of()),
+                        new Fault.Leave(Rounds.at(5), 0, 2, true, false, List.of()),
+                        new Fault.Leave(Rounds.at(25), 0, 2, true, false, List.of()),
+                        new Fault.Leave(Rounds.at(45), 0, 2, true, false, List.of()),
                         new Fault.Restart(12, false),
                         new Fault.Restart(32, false)),
                 scenario.faults());

@@ -4,15 +4,7 @@ package io.murmur.program.driver;
 public final class ProgramException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final String callback;
-
     ProgramException(String callback, Throwable cause) {
         super(callback + " threw " + cause, cause);
-        this.callback = callback;
-    }
-
-    /** Returns the method that threw, such as {@code onTimer}. */
-    public String callback() {
-        return callback;
     }
 }

@@ -163,7 +163,7 @@ class DriverTest {
         ProgramException thrown = assertThrows(ProgramException.class, () -> host.run(ofSeconds(1)));
         host.run(ofSeconds(5));
 
-        assertEquals("onTimer", thrown.callback());
+        assertTrue(String.valueOf(thrown.getMessage()).startsWith("onTimer threw "), thrown.getMessage());
         assertInstanceOf(StackOverflowError.class, thrown.getCause());
         assertEquals(List.of("tick@1000"), calls);
         assertFalse(host.driver.isRunning());

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class LeadershipTest {
     private static final Duration STEP = Duration.ofMillis(10);
-    private static final Extension.Factory TREE = local ->
-            new Hierarchy(local, HierarchySettings.lan(), KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE);
+    private static final Extension.Factory TREE = local -> new Hierarchy(
+            local, HierarchySettings.lan(), KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, null);
 
     private final List<Boolean> changes = new ArrayList<>();
     private final Program program = new Program() {

@@ -57,7 +57,7 @@ public class PatternBench implements SwarmPatterns.Listener {
                 byte[] key =
                         OwnedName.of(List.of(new Writer(agent, agent)), name).key();
                 byte[] load = Integer.toString(random.nextInt(100)).getBytes(StandardCharsets.UTF_8);
-                events.add(new Event.EntryApplied(Entry.put(origin, key, load, hasher), agent, 1, 0));
+                events.add(new Event.EntryApplied(Entry.put(origin, key, load, hasher), agent, 1, 0, null, false));
             }
             seconds.add(events);
         }

@@ -1,5 +1,7 @@
 package io.murmur.protocol.bench;
 
+import static io.murmur.protocol.state.Scope.GROUP;
+
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.merkle.Proof;
@@ -43,7 +45,7 @@ public class ProofBench {
         }
         long before = hasher.count();
         for (int i = 0; i < SAMPLES; i++) {
-            proofs[i] = state.prove(keys[i], hasher);
+            proofs[i] = state.prove(keys[i], GROUP, hasher);
             bytes += proofs[i].encode().length;
             bytesMax = Math.max(bytesMax, proofs[i].encode().length);
             if (!(proofs[i].verify(state.root(), keys[i], hasher) instanceof Proof.Verdict.Present)) {
@@ -57,7 +59,7 @@ public class ProofBench {
 
     @Benchmark
     public Proof generate() {
-        return state.prove(keys[next++ & (SAMPLES - 1)], hasher);
+        return state.prove(keys[next++ & (SAMPLES - 1)], GROUP, hasher);
     }
 
     @Benchmark

@@ -6,7 +6,6 @@ import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Verdict;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -109,15 +108,6 @@ final class AwaitedCorrections {
         Entry stored = local.state().get(copy.key());
         return copy.version() > local.state().watermark()
                 && local.state().judge(copy) == Verdict.FRESH
-                && (stored == null || !hasSameContent(stored, copy));
-    }
-
-    private static boolean hasSameContent(Entry one, Entry other) {
-        return one.kind() == other.kind()
-                && switch (one.kind()) {
-                    case INLINE -> Arrays.equals(one.value(), other.value());
-                    case REFERENCE -> one.reference().equals(other.reference());
-                    case TOMBSTONE -> true;
-                };
+                && (stored == null || !stored.hasSameContent(copy));
     }
 }

@@ -42,12 +42,4 @@ public record Settings(
                 SendBudget.ofDatagrams(8_192, gossip.intervalNanos()),
                 500 * MILLI);
     }
-
-    public Settings with(GossipSettings newGossip) {
-        return new Settings(newGossip, membership, limits, allowance, leaveNanos);
-    }
-
-    public Settings with(MembershipSettings newMembership) {
-        return new Settings(gossip, newMembership, limits, allowance, leaveNanos);
-    }
 }

@@ -76,8 +76,7 @@ public record Presence(long owner, long version, Address address, List<Long> anc
         if (entry.kind() != Kind.INLINE) {
             return null;
         }
-        RecordReader from = new RecordReader(Bytes.of(entry.value()));
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, Bytes.of(entry.value()));
         Address address = from.address();
         List<Long> ancestry = from.list(from.u8(), RecordReader::u64);
         return from.isComplete() && !ancestry.isEmpty()

@@ -76,46 +76,28 @@ public record GossipSettings(
                 64);
     }
 
-    public GossipSettings withFanout(int newFanout) {
-        return with(newFanout, quietRounds, quietIntervalNanosMax, horizonNanos, convergenceSamples);
-    }
-
-    /**
-     * Returns a copy with another back-off, for agents that get updates by multicast and gossip only for anti-entropy.
-     */
-    public GossipSettings withQuiet(int rounds, long intervalNanosMax) {
-        return with(fanout, rounds, intervalNanosMax, horizonNanos, convergenceSamples);
-    }
-
-    public GossipSettings withConvergenceSamples(int samples) {
-        return with(fanout, quietRounds, quietIntervalNanosMax, horizonNanos, samples);
-    }
-
-    public GossipSettings withHorizon(long nanos) {
-        return with(fanout, quietRounds, quietIntervalNanosMax, nanos, convergenceSamples);
-    }
-
-    /** Returns the age below which even an agent that is nearly full keeps a tombstone. */
-    public long tombstoneNanosMin() {
-        return horizonNanos == 0 ? tombstoneNanos : Math.min(tombstoneNanos, driftNanosMax + 50_000 * MILLI);
-    }
-
-    private GossipSettings with(int newFanout, int rounds, long intervalNanosMax, long horizon, int samples) {
+    /** Returns a copy that backs off at once, for agents that get updates by multicast and gossip only for repair. */
+    public GossipSettings withoutQuietRounds() {
         return new GossipSettings(
-                newFanout,
+                fanout,
                 intervalNanos,
                 newsIntervalNanos,
                 hotIntervalNanos,
-                rounds,
-                intervalNanosMax,
+                0,
+                quietIntervalNanosMax,
                 uniformShare,
                 newsMax,
                 datagramsPerContact,
                 repairsPerInterval,
                 driftNanosMax,
                 tombstoneNanos,
-                horizon,
+                horizonNanos,
                 contentBytesMax,
-                samples);
+                convergenceSamples);
+    }
+
+    /** Returns the age below which even an agent that is nearly full keeps a tombstone. */
+    public long tombstoneNanosMin() {
+        return horizonNanos == 0 ? tombstoneNanos : Math.min(tombstoneNanos, driftNanosMax + 50_000 * MILLI);
     }
 }

@@ -111,12 +111,9 @@ public final class Uploads {
     private List<Address> members(Hash content) {
         boolean onlyJobs =
                 local.isEphemeral() && !gossip.sync().ephemeralRules().reliesOnLasting();
-        List<Member> members = new ArrayList<>();
-        local.roster().forEach(member -> {
-            if (member.id() != local.id() && member.status().live() && (onlyJobs || !member.ephemeral())) {
-                members.add(member);
-            }
-        });
+        List<Member> members = local.roster()
+                .select(member ->
+                        member.id() != local.id() && member.status().live() && (onlyJobs || !member.ephemeral()));
         members.sort(Comparator.comparingLong(member -> Holders.distance(member.id(), content)));
         return new ArrayList<>(members.stream().map(Member::address).toList());
     }

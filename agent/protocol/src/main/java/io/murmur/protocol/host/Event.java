@@ -107,15 +107,7 @@ public sealed interface Event {
             int hops,
             long delayNanos,
             @Nullable CreationContext context,
-            boolean crossesGroups) implements Event {
-        public EntryApplied(Entry entry, long from, int hops, long delayNanos) {
-            this(entry, from, hops, delayNanos, null);
-        }
-
-        public EntryApplied(Entry entry, long from, int hops, long delayNanos, @Nullable CreationContext context) {
-            this(entry, from, hops, delayNanos, context, false);
-        }
-    }
+            boolean crossesGroups) implements Event {}
 
     /**
      * A received entry was not applied.
@@ -128,11 +120,7 @@ public sealed interface Event {
             long from,
             IgnoreReason reason,
             @Nullable CreationContext context,
-            boolean crossesGroups) implements Event {
-        public EntryIgnored(Entry entry, long from, IgnoreReason reason) {
-            this(entry, from, reason, null, false);
-        }
-    }
+            boolean crossesGroups) implements Event {}
 
     /** Why a received entry was not applied. */
     enum IgnoreReason {

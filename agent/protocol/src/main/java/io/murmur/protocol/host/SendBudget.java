@@ -42,11 +42,6 @@ public record SendBudget(int datagramsMax, int payloadsMax, int kept, long inter
         this(datagramsMax, payloadsMax, kept, intervalNanos, BYTES_MAX);
     }
 
-    /** Creates a budget without a separate payload limit or an urgent reserve. */
-    public SendBudget(int datagramsMax, long intervalNanos) {
-        this(datagramsMax, datagramsMax, 0, intervalNanos);
-    }
-
     /** Returns the budget of a flat swarm. A small reserve keeps a flooded agent responding to probes. */
     public static SendBudget ofDatagrams(int datagramsMax, long intervalNanos) {
         return new SendBudget(datagramsMax, datagramsMax, Math.min(datagramsMax / 32, Short.MAX_VALUE), intervalNanos);

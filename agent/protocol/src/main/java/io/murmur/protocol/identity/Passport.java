@@ -91,8 +91,7 @@ public record Passport(
 
     /** Decodes a passport; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable Passport read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         Passport passport = new Passport(
                 from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 from.u64(),
@@ -103,6 +102,6 @@ public record Passport(
                 from.u64(),
                 from.bytes(SIGNATURE_BYTES));
         from.check(passport.weight >= 0 && passport.fromMillis >= 0 && passport.untilMillis > passport.fromMillis);
-        return from.isComplete() ? passport : null;
+        return from.ifComplete(passport);
     }
 }

@@ -82,6 +82,6 @@ public record Revocation(Bytes agent, long fromMillis, long atMillis, long until
         from.check(revocation.fromMillis >= 0
                 && revocation.atMillis >= 0
                 && revocation.untilMillis > revocation.fromMillis);
-        return from.isComplete() ? revocation : null;
+        return from.ifComplete(revocation);
     }
 }

@@ -70,7 +70,7 @@ public sealed interface PathMessage {
             default -> null;
         };
         from.bytes(from.remaining()); // the fields of later releases
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 
     private static List<Address> addresses(RecordReader from) {

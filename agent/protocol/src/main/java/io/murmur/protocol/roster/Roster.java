@@ -212,6 +212,19 @@ public final class Roster {
         }
     }
 
+    /** Returns the matching members in id order, as a new, modifiable list. */
+    public List<Member> select(Predicate<? super Member> predicate) {
+        List<Member> selected = new ArrayList<>();
+        for (Member[] block : blocks) {
+            for (Member member : block) {
+                if (predicate.test(member)) {
+                    selected.add(member);
+                }
+            }
+        }
+        return selected;
+    }
+
     /** Returns whether any member matches. */
     public boolean any(Predicate<? super Member> predicate) {
         for (Member[] block : blocks) {
@@ -274,13 +287,7 @@ public final class Roster {
         if (live() == size()) {
             return this;
         }
-        List<Member> live = new ArrayList<>(live());
-        forEach(member -> {
-            if (member.status().live()) {
-                live.add(member);
-            }
-        });
-        return of(live);
+        return of(select(member -> member.status().live()));
     }
 
     /** Returns this roster without the member with that id. */

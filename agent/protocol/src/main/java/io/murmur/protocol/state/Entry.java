@@ -380,4 +380,14 @@ public final class Entry implements Trie.Leaf {
             throw new IllegalStateException(kind() + " entry has no reference");
         }
     }
+
+    /** Returns whether both are tombstones, or have the same value or reference. */
+    public boolean hasSameContent(Entry other) {
+        return kind() == other.kind()
+                && switch (kind()) {
+                    case INLINE -> Arrays.equals(value(), other.value());
+                    case REFERENCE -> reference().equals(other.reference());
+                    case TOMBSTONE -> true;
+                };
+    }
 }

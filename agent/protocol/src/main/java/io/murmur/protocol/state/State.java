@@ -183,11 +183,6 @@ public final class State {
         return trie.get(key);
     }
 
-    /** Proves inclusion or absence at a trie position, against {@link #root()}. */
-    public Proof prove(Hash key, Hasher hasher) {
-        return prove(key, Scope.GROUP, hasher);
-    }
-
     /** Proves inclusion or absence at a trie position, against {@link #root(Scope, Hasher)}. */
     public Proof prove(Hash key, Scope reach, Hasher hasher) {
         return reach == Scope.SWARM ? trie.proveInSwarm(key, hasher) : trie.prove(key, watermark, hasher);

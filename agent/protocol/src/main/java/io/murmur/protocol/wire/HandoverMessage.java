@@ -79,7 +79,7 @@ public sealed interface HandoverMessage {
             case 2 -> new Response(number, from.list(count, HandoverMessage::answer));
             default -> null;
         };
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 
     private static Item item(RecordReader from) {

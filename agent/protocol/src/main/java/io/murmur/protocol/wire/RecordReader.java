@@ -30,9 +30,21 @@ public final class RecordReader {
         this.end = offset + length;
     }
 
+    /** Reads a record whose first byte must be {@code format}. */
+    public static RecordReader ofFormat(int format, Bytes bytes) {
+        RecordReader from = new RecordReader(bytes);
+        from.check(from.u8() == format);
+        return from;
+    }
+
     /** Returns whether every field was present and valid, and no bytes remain. */
     public boolean isComplete() {
         return !failed && position == end;
+    }
+
+    /** Returns what was read if the record {@link #isComplete}, and otherwise null. */
+    public <T> @Nullable T ifComplete(@Nullable T read) {
+        return isComplete() ? read : null;
     }
 
     public int remaining() {

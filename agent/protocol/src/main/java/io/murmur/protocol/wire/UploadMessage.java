@@ -19,6 +19,6 @@ public record UploadMessage(int number, Hash content, int length) {
         from.check(from.u8() == Family.UPLOAD);
         UploadMessage message = new UploadMessage(from.u32(), from.hash(), from.u32());
         from.check(message.length > 0 && message.length <= DatagramLayout.TOTAL_MAX);
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 }

@@ -27,7 +27,7 @@ class DeterminismTest {
         swarm.network().heal();
         swarm.restart(3, 1, 0);
         swarm.put(7, "long", new byte[12_000]);
-        swarm.act(8, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(8, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(20 * SECOND);
         return swarm.history().transcript();
     }

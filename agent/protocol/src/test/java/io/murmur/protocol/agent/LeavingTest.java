@@ -22,7 +22,7 @@ class LeavingTest {
 
     LeavingTest() {
         rig.run(SETTINGS.leaveNanos());
-        rig.agent().leave(rig.nowNanos());
+        rig.agent().leave(rig.nowNanos(), 0);
     }
 
     private void isLeavingUntil(long nanos) {

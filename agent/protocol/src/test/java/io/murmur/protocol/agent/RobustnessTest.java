@@ -94,7 +94,7 @@ class RobustnessTest {
             }
             default -> {
                 if (mayLeave) {
-                    agent.leave(rig.nowNanos());
+                    agent.leave(rig.nowNanos(), 0);
                 }
             }
         }

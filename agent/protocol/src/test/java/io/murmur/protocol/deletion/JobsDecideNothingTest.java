@@ -122,7 +122,7 @@ class JobsDecideNothingTest {
         swarm.run(10 * SECOND);
         assertTrue(hasReportedSkew(swarm, 1));
 
-        swarm.act(1, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(1, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(20 * SECOND);
 
         assertEquals(swarm.nowNanos() / 1e6, (double) swarm.agent(0).wallMillis(), 10_000.0);

@@ -23,7 +23,7 @@ class LeaveMarkerTest {
         for (int millis = 0; millis < 500; millis += 5) {
             Swarm swarm = Swarm.of(3, Settings.lan(), millis);
             swarm.rewriting((from, to, bytes) -> from == 2 || to == 2 ? Bytes.NONE : bytes);
-            swarm.act(2, agent -> agent.leaveWithState(swarm.nowNanos()));
+            swarm.act(2, agent -> agent.leaveWithState(swarm.nowNanos(), 0));
             swarm.run(millis * Swarm.MILLI);
             swarm.rewriting((_, to, bytes) -> to == 2 ? Bytes.NONE : bytes);
             swarm.run(20 * Swarm.SECOND);
@@ -39,12 +39,12 @@ class LeaveMarkerTest {
     void agentsThatLeaveWithinARetentionShareOneTombstone() {
         Swarm swarm = Swarm.of(4, Settings.lan(), 1);
 
-        swarm.act(3, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(3, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(Swarm.SECOND);
         assertEquals(0, swarm.agent(0).state().size(), "an agent without a disk brings nothing back");
 
         for (int index : List.of(2, 1)) {
-            swarm.act(index, agent -> agent.leaveWithState(swarm.nowNanos()));
+            swarm.act(index, agent -> agent.leaveWithState(swarm.nowNanos(), 0));
             swarm.run(Swarm.SECOND);
             Entry marker = Objects.requireNonNull(swarm.agent(0).state().get(Scope.SWARM, KEY, new Hasher()));
             assertTrue(marker.isTombstone());

@@ -57,7 +57,7 @@ class RejoinTest {
 
     private static void stop(Swarm swarm, int index, boolean gracefully) {
         if (gracefully) {
-            swarm.act(index, agent -> agent.leave(swarm.nowNanos()));
+            swarm.act(index, agent -> agent.leave(swarm.nowNanos(), 0));
             swarm.run(SECOND);
         }
         swarm.crash(index);

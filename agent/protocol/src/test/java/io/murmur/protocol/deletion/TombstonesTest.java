@@ -79,7 +79,7 @@ class TombstonesTest {
         int newcomer = swarm.join(0);
         swarm.run(5 * SECOND);
         swarm.restart(1, 1, newcomer);
-        swarm.act(0, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(0, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(5 * SECOND);
         swarm.crash(0);
         swarm.run(600 * SECOND);
@@ -111,7 +111,7 @@ class TombstonesTest {
     void aReturningAgentResurrectsNoDeletedKey() {
         Swarm swarm = withKeys(8, 73);
         var held = swarm.agent(7).state();
-        swarm.act(7, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(7, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(5 * SECOND);
         for (int i = 0; i < 25; i++) {
             swarm.delete(i % 7, "key" + i);
@@ -136,7 +136,7 @@ class TombstonesTest {
         assertTrue(swarm.until(swarm::agrees, 5 * SECOND));
         var held = swarm.agent(7).state();
         for (int away = 6; away < 8; away++) {
-            swarm.act(away, agent -> agent.leave(swarm.nowNanos()));
+            swarm.act(away, agent -> agent.leave(swarm.nowNanos(), 0));
         }
         swarm.run(5 * SECOND);
         for (int i = 0; i < 25; i++) {
@@ -175,7 +175,7 @@ class TombstonesTest {
     void aReturningAgentKeepsItsRecentWrites() {
         Swarm swarm = withKeys(5, 74);
         var held = swarm.agent(4).state();
-        swarm.act(4, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(4, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.delete(0, "key1");
         swarm.run(400 * SECOND);
         swarm.restart(4, 1, held);

@@ -42,7 +42,7 @@ class OwnerExpiryTest {
         swarm.run(900 * SECOND);
         assertTrue(keys.allRead("web", "10.0.0.2"));
         assertEquals(2, keys.held(0));
-        swarm.act(2, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(2, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(600 * MILLI);
         swarm.crash(2);
         assertTrue(keys.allRead("web", null));

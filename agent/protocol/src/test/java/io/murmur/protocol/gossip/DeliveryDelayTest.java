@@ -39,7 +39,7 @@ class DeliveryDelayTest {
                 new RecordingHost(),
                 Tools.plain(entry -> true),
                 new SeededRandom(3),
-                new SendBudget(1, 1),
+                new SendBudget(1, 1, 0, 1),
                 roster,
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 1_000));

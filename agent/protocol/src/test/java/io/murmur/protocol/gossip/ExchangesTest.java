@@ -18,10 +18,7 @@ class ExchangesTest {
     private static final int FANOUT = 3;
     private static final Address FIRST = Swarm.address(0);
 
-    private final Rig rig = new Rig(
-            SIZE,
-            TestSettings.withoutProbes(
-                    Settings.lan().with(Settings.lan().gossip().withFanout(FANOUT))));
+    private final Rig rig = new Rig(SIZE, TestSettings.withoutProbes(TestSettings.withFanout(Settings.lan(), FANOUT)));
 
     /** Runs until the next round with digests, and returns its exchanges. */
     private List<Opened> round() {

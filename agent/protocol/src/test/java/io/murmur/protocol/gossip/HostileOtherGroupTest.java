@@ -71,9 +71,9 @@ class HostileOtherGroupTest {
         long outsider = Swarm.member(OUTSIDER).id();
         assertEquals(
                 List.of(
-                        new Event.EntryIgnored(fresh, outsider, IgnoreReason.OUT_OF_SCOPE),
-                        new Event.EntryIgnored(newer, outsider, IgnoreReason.OUT_OF_SCOPE),
-                        new Event.EntryIgnored(newer, outsider, IgnoreReason.OUT_OF_SCOPE)),
+                        new Event.EntryIgnored(fresh, outsider, IgnoreReason.OUT_OF_SCOPE, null, false),
+                        new Event.EntryIgnored(newer, outsider, IgnoreReason.OUT_OF_SCOPE, null, false),
+                        new Event.EntryIgnored(newer, outsider, IgnoreReason.OUT_OF_SCOPE, null, false)),
                 rig.events(Event.EntryIgnored.class));
     }
 

@@ -42,7 +42,7 @@ class PeerSelectorTest {
                 new RecordingHost(),
                 tools,
                 new SeededRandom(5),
-                new SendBudget(1, 1),
+                new SendBudget(1, 1, 0, 1),
                 Roster.of(all),
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 0));

@@ -22,7 +22,7 @@ class RequestBoundTest {
 
     private static Settings settings() {
         Settings lan = Settings.lan();
-        SendBudget allowance = new SendBudget(DATAGRAMS_MAX, 200 * MILLI);
+        SendBudget allowance = new SendBudget(DATAGRAMS_MAX, DATAGRAMS_MAX, 0, 200 * MILLI);
         return new Settings(lan.gossip(), lan.membership(), lan.limits(), allowance, lan.leaveNanos());
     }
 

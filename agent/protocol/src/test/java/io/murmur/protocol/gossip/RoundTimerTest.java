@@ -30,7 +30,7 @@ class RoundTimerTest {
             host,
             Tools.plain(entry -> true),
             new SeededRandom(3),
-            new SendBudget(1, 1),
+            new SendBudget(1, 1, 0, 1),
             Roster.of(IntStream.range(0, 10).mapToObj(Swarm::member).toList()),
             State.empty(Limits.DEFAULT),
             new HybridClock(0, 10_000));

@@ -37,7 +37,7 @@ class AgentContextTest {
     private final Toolkit tools = Tools.plain(entry -> true);
 
     private MutableContext local(int datagramsMax, Member... others) {
-        return local(new SendBudget(datagramsMax, 1_000), others);
+        return local(new SendBudget(datagramsMax, datagramsMax, 0, 1_000), others);
     }
 
     private MutableContext local(SendBudget budget, Member... others) {
@@ -239,8 +239,8 @@ class AgentContextTest {
 
     @Test
     void rejectsAnInvalidSendBudget() {
-        assertThrows(IllegalArgumentException.class, () -> new SendBudget(0, 1));
-        assertThrows(IllegalArgumentException.class, () -> new SendBudget(1, 0));
+        assertThrows(IllegalArgumentException.class, () -> new SendBudget(0, 0, 0, 1));
+        assertThrows(IllegalArgumentException.class, () -> new SendBudget(1, 1, 0, 0));
         assertThrows(IllegalArgumentException.class, () -> new SendBudget(2, 0, 0, 1));
         assertThrows(IllegalArgumentException.class, () -> new SendBudget(2, 3, 0, 1));
     }

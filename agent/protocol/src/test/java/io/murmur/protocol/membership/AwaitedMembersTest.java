@@ -117,11 +117,11 @@ class AwaitedMembersTest {
     void aMemberThatTheRunningSwarmHasForgottenDoesNotReturnAsDead() {
         swarm.run(10 * SECOND);
         swarm.crash(0);
-        swarm.act(1, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(1, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(10 * SECOND);
         int successor = swarm.join(2); // it never learns of a member that has left
         swarm.run(20 * SECOND);
-        List.of(2, 3).forEach(index -> swarm.act(index, agent -> agent.leave(swarm.nowNanos())));
+        List.of(2, 3).forEach(index -> swarm.act(index, agent -> agent.leave(swarm.nowNanos(), 0)));
         swarm.run(10 * SECOND);
         swarm.reboot(0, true, successor);
         swarm.run(10 * SECOND);

@@ -80,13 +80,13 @@ class DepartedMembersTest {
         Swarm swarm = Swarm.of(3, forgetful(), 84);
         swarm.crash(2);
         assertTrue(swarm.until(() -> status(swarm, 0, 2) == Status.DEAD, 20 * SECOND));
-        swarm.act(1, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(1, agent -> agent.leave(swarm.nowNanos(), 0));
         int last = 0;
         for (int i = 0; i < 5; i++) {
             int next = swarm.join(last);
             swarm.run(15 * SECOND);
             int gone = last;
-            swarm.act(gone, agent -> agent.leave(swarm.nowNanos()));
+            swarm.act(gone, agent -> agent.leave(swarm.nowNanos(), 0));
             last = next;
             swarm.run(5 * SECOND);
             assertEquals(Status.DEAD, status(swarm, last, 2), "at newcomer " + i);
@@ -117,7 +117,7 @@ class DepartedMembersTest {
         Swarm swarm = Swarm.of(5, Settings.lan(), 85);
         swarm.network().only((from, to) -> from == 0 == (to == 0));
         swarm.run(60 * SECOND);
-        swarm.act(2, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(2, agent -> agent.leave(swarm.nowNanos(), 0));
         swarm.run(2 * SECOND);
         assertEquals(Status.DEAD, status(swarm, 0, 2));
         swarm.network().heal();

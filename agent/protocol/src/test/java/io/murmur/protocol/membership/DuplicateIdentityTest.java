@@ -278,7 +278,7 @@ class DuplicateIdentityTest {
     void aSilentAgentLeavesWithoutAnAnnouncement() {
         int copy = swarm.join(copy(Swarm.address(5), 0), Swarm.address(5), 0);
         swarm.run(5 * SECOND);
-        swarm.act(copy, agent -> agent.leave(swarm.nowNanos()));
+        swarm.act(copy, agent -> agent.leave(swarm.nowNanos(), 0));
         assertEquals(Lifecycle.LEFT, swarm.agent(copy).lifecycle());
         swarm.run(30 * SECOND);
         assertTrue(allSeeItAt(Swarm.address(4)));

@@ -107,7 +107,7 @@ class EphemeralMembersTest {
     @Test
     void itLeavesNoMarker() {
         int job = job();
-        swarm.act(job, agent -> agent.leaveWithState(swarm.nowNanos()));
+        swarm.act(job, agent -> agent.leaveWithState(swarm.nowNanos(), 0));
         swarm.run(2 * SECOND);
         assertEquals(Status.LEFT, Swarm.status(swarm.agent(0), job));
         assertNull(LeaveMarker.find(swarm.agent(0).state()));

@@ -75,7 +75,7 @@ final class PatternRig implements SwarmPatterns.Listener {
                 .key();
         Origin origin = new Origin(Version.of(nowMillis, 0), id(agent), Scope.SWARM);
         Entry entry = Entry.put(origin, key, value.getBytes(StandardCharsets.UTF_8), hasher);
-        patterns.observe(nowMillis, new Event.EntryApplied(entry, id(agent), 1, 5_000_000));
+        patterns.observe(nowMillis, new Event.EntryApplied(entry, id(agent), 1, 5_000_000, null, false));
     }
 
     void die(int agent) {

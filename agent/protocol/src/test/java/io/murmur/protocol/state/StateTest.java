@@ -138,12 +138,12 @@ class StateTest {
         State state = empty.apply(List.of(entry, put(9, "b", hasher))).collect(5);
         assertEquals(
                 new Proof.Verdict.Present(entry.contentHash()),
-                state.prove(entry.key(), hasher).verify(state.root(), entry.key(), hasher));
+                state.prove(entry.key(), Scope.GROUP, hasher).verify(state.root(), entry.key(), hasher));
         Entry absent = put(1, "c", hasher);
         assertEquals(
                 new Proof.Verdict.Absent(),
-                state.prove(absent.key(), hasher).verify(state.root(), absent.key(), hasher));
-        assertEquals(5, state.prove(absent.key(), hasher).watermark());
+                state.prove(absent.key(), Scope.GROUP, hasher).verify(state.root(), absent.key(), hasher));
+        assertEquals(5, state.prove(absent.key(), Scope.GROUP, hasher).watermark());
     }
 
     @Test

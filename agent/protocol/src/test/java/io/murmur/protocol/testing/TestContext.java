@@ -29,7 +29,7 @@ public final class TestContext {
                 host,
                 Tools.plain(entry -> true),
                 new SeededRandom(seed),
-                new SendBudget(100, 200 * Swarm.MILLI),
+                new SendBudget(100, 100, 0, 200 * Swarm.MILLI),
                 roster,
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 10_000));

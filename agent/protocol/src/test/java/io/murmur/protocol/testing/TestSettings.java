@@ -12,22 +12,45 @@ public final class TestSettings {
     /** Returns a copy with another tombstone retention. */
     public static Settings withRetention(Settings settings, long tombstoneNanos) {
         GossipSettings g = settings.gossip();
-        return settings.with(new GossipSettings(
-                g.fanout(),
-                g.intervalNanos(),
-                g.newsIntervalNanos(),
-                g.hotIntervalNanos(),
-                g.quietRounds(),
-                g.quietIntervalNanosMax(),
-                g.uniformShare(),
-                g.newsMax(),
-                g.datagramsPerContact(),
-                g.repairsPerInterval(),
-                g.driftNanosMax(),
-                tombstoneNanos,
-                0,
-                g.contentBytesMax(),
-                g.convergenceSamples()));
+        return withGossip(settings, g.fanout(), tombstoneNanos, 0, g.convergenceSamples());
+    }
+
+    public static Settings withFanout(Settings settings, int fanout) {
+        GossipSettings g = settings.gossip();
+        return withGossip(settings, fanout, g.tombstoneNanos(), g.horizonNanos(), g.convergenceSamples());
+    }
+
+    public static Settings withoutConvergenceSamples(Settings settings) {
+        GossipSettings g = settings.gossip();
+        return withGossip(settings, g.fanout(), g.tombstoneNanos(), g.horizonNanos(), 0);
+    }
+
+    public static Settings withGossip(Settings settings, GossipSettings gossip) {
+        return new Settings(
+                gossip, settings.membership(), settings.limits(), settings.allowance(), settings.leaveNanos());
+    }
+
+    private static Settings withGossip(
+            Settings settings, int fanout, long tombstoneNanos, long horizonNanos, int samples) {
+        GossipSettings g = settings.gossip();
+        return withGossip(
+                settings,
+                new GossipSettings(
+                        fanout,
+                        g.intervalNanos(),
+                        g.newsIntervalNanos(),
+                        g.hotIntervalNanos(),
+                        g.quietRounds(),
+                        g.quietIntervalNanosMax(),
+                        g.uniformShare(),
+                        g.newsMax(),
+                        g.datagramsPerContact(),
+                        g.repairsPerInterval(),
+                        g.driftNanosMax(),
+                        tombstoneNanos,
+                        horizonNanos,
+                        g.contentBytesMax(),
+                        samples));
     }
 
     /** Returns a copy that forgets dead members after another time. */
@@ -57,7 +80,7 @@ public final class TestSettings {
     private static Settings withMembership(
             Settings settings, long probeIntervalNanos, long forgetNanos, int membersMax) {
         MembershipSettings m = settings.membership();
-        return settings.with(new MembershipSettings(
+        MembershipSettings changed = new MembershipSettings(
                 probeIntervalNanos,
                 m.probeTimeoutNanos(),
                 m.indirectProbes(),
@@ -69,6 +92,7 @@ public final class TestSettings {
                 m.joinRetryNanos(),
                 m.healIntervalNanos(),
                 forgetNanos,
-                membersMax));
+                membersMax);
+        return new Settings(settings.gossip(), changed, settings.limits(), settings.allowance(), settings.leaveNanos());
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.protocol.testing.Ports;
 import io.murmur.telemetry.EventSamples;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;
@@ -66,7 +67,8 @@ class PipelineIT {
     @Test
     void spansMetricsAndEventsReachTheEndpointUnderTheAgentsName() {
         try (Pipeline pipeline = pipeline();
-                Telemetry telemetry = Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), 1)) {
+                Telemetry telemetry =
+                        Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), FollowSettings.NONE, 1)) {
             EventSamples.all().forEach(event -> telemetry.record(7, 1_000, event));
             pipeline.flush();
         }
@@ -82,7 +84,8 @@ class PipelineIT {
     void recordingContinuesWhileTheEndpointIsDown() {
         server.stop(0);
         try (Pipeline pipeline = pipeline();
-                Telemetry telemetry = Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), 1)) {
+                Telemetry telemetry =
+                        Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), FollowSettings.NONE, 1)) {
             EventSamples.all().forEach(event -> telemetry.record(7, 1_000, event));
 
             assertEquals(EventSamples.all().size(), telemetry.counts().operations());

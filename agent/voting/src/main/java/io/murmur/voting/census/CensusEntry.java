@@ -58,8 +58,7 @@ record CensusEntry(
 
     /** Decodes an entry's value; null if it is malformed. */
     static @Nullable CensusEntry read(Bytes value, Hasher hasher) {
-        RecordReader from = new RecordReader(value);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, value);
         CensusQuestion question = CensusQuestion.read(from);
         long attempt = from.u64();
         Address address = from.address();

@@ -79,6 +79,6 @@ public sealed interface CensusMessage {
             case 6 -> new PlaceResponse(census, Place.read(from));
             default -> null;
         };
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 }

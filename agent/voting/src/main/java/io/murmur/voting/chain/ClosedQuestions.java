@@ -183,7 +183,6 @@ final class ClosedQuestions {
 
     private static @Nullable ChainPosition decode(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
-        ChainPosition position = new ChainPosition(from.u64(), from.u64());
-        return from.isComplete() ? position : null;
+        return from.ifComplete(new ChainPosition(from.u64(), from.u64()));
     }
 }

@@ -34,8 +34,7 @@ public record OpenList(int epoch, int voter, long height, Hash block, List<Hash>
 
     /** Decodes a list; null if the bytes are malformed. */
     static @Nullable OpenList read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         int epoch = from.u32();
         int voter = from.u16();
         long height = from.u64();

@@ -91,8 +91,7 @@ public final class VoterDirectory {
 
     private static @Nullable Address read(Bytes value) {
         RecordReader from = new RecordReader(value);
-        Address address = from.address();
-        return from.isComplete() ? address : null;
+        return from.ifComplete(from.address());
     }
 
     /** Returns a voter's address as any agent can find it, from the roster or the voter's entry; otherwise null. */

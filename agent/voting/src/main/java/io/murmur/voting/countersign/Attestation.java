@@ -78,18 +78,16 @@ public record Attestation(
 
     /** Decodes an attestation; null if the bytes are malformed. Does not verify the signatures. */
     public static @Nullable Attestation read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         Hash epoch = from.hash();
         long millis = from.u64();
         int voters = from.u16();
         from.check(millis >= 0 && voters > 0 && voters <= Epoch.VOTERS_MAX);
-        Attestation attestation = new Attestation(
+        return from.ifComplete(new Attestation(
                 epoch,
                 millis,
                 from.list(voters, RecordReader::hash),
                 from.bytes(Countersignature.SIGNATURE_BYTES),
-                from.bytes(SignatureCheck.SIGNATURE_BYTES));
-        return from.isComplete() ? attestation : null;
+                from.bytes(SignatureCheck.SIGNATURE_BYTES)));
     }
 }

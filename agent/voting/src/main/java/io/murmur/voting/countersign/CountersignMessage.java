@@ -74,6 +74,6 @@ sealed interface CountersignMessage {
             }
             default -> null;
         };
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 }

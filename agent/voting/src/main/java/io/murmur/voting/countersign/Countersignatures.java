@@ -37,8 +37,7 @@ public record Countersignatures(Attestation attestation, List<List<Countersignat
 
     /** Decodes them; null if the bytes are malformed. {@link CountersignatureCheck} verifies them. */
     public static @Nullable Countersignatures read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         Attestation attestation = Attestation.read(from.sized(LENGTH_MAX));
         List<List<Countersignature>> blocks = from.list(from.u16(), Countersignatures::readBlock);
         return from.isComplete() && attestation != null && !blocks.isEmpty()

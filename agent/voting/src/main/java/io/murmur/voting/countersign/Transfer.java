@@ -30,10 +30,6 @@ final class Transfer {
         return voter;
     }
 
-    long nonce() {
-        return nonce;
-    }
-
     int attempts() {
         return attempts;
     }

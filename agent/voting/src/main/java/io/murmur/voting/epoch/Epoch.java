@@ -224,8 +224,7 @@ public record Epoch(
 
     /** Decodes an epoch; null if the bytes are malformed or not canonical. */
     public static @Nullable Epoch read(Bytes bytes, Hasher hasher) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         int number = from.u32();
         long millis = from.u64();
         Hash previous = from.hash();

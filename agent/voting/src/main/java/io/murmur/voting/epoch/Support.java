@@ -61,6 +61,6 @@ public record Support(Bytes key, long millis, Bytes signature) implements Signed
             each.check(each.u8() == FORMAT && each.u8() == WeightRule.FACTORS.number());
             return new Support(each.bytes(SignatureCheck.PUBLIC_KEY_BYTES), each.u64(), each.bytes(SIGNATURE_BYTES));
         });
-        return from.isComplete() ? statements : null;
+        return from.ifComplete(statements);
     }
 }

@@ -48,8 +48,7 @@ public record Certificate(Block block, int round, List<Vote> precommits) {
 
     /** Decodes a certificate; null if the bytes are malformed. Does not verify the signatures. */
     public static @Nullable Certificate read(Bytes bytes, Hasher hasher) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         Bytes encoded = from.sized(BLOCK_BYTES_MAX);
         int round = from.u16();
         int size = from.u16();

@@ -123,7 +123,7 @@ public final class DecisionCodec {
             case MISSING_BALLOTS -> new Content.OfMissingBallots(new MissingBallots(epoch, from.hash(), voters(from)));
             default -> null;
         };
-        return from.isComplete() ? content : null;
+        return from.ifComplete(content);
     }
 
     private static @Nullable Content agreement(int epoch, @Nullable Signed signed) {

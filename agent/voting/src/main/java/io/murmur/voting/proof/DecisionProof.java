@@ -39,8 +39,7 @@ public record DecisionProof(EpochTrail trail, Bytes questionKey, Bytes encodedQu
 
     /** Decodes a proof; null if the bytes are malformed. {@link CertificateCheck} verifies it. */
     public static @Nullable DecisionProof read(Bytes bytes, Hasher hasher) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         EpochTrail trail = EpochTrail.read(from, hasher);
         Bytes key = from.sized(LENGTH_MAX);
         Bytes question = from.sized(LENGTH_MAX);

@@ -90,7 +90,6 @@ public record EpochTrail(SignedEpoch start, List<Link> links) {
     /** Decodes a trail; null if the bytes are malformed. {@link CertificateCheck} verifies it. */
     public static @Nullable EpochTrail read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
-        EpochTrail trail = read(from, hasher);
-        return from.isComplete() ? trail : null;
+        return from.ifComplete(read(from, hasher));
     }
 }

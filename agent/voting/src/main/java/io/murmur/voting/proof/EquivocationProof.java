@@ -40,8 +40,7 @@ public record EquivocationProof(EpochTrail trail, Evidence evidence) {
 
     /** Decodes a proof; null if the bytes are malformed. {@link #verify} verifies it. */
     public static @Nullable EquivocationProof read(Bytes bytes, Hasher hasher) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         EpochTrail trail = EpochTrail.read(from, hasher);
         Bytes encoded = from.sized(EVIDENCE_BYTES_MAX);
         Evidence evidence = from.isComplete() ? Evidence.read(encoded, hasher) : null;

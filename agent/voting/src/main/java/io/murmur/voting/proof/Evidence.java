@@ -112,8 +112,7 @@ public record Evidence(Kind kind, int epoch, int voter, Bytes one, Bytes other) 
 
     /** Decodes evidence; null if the bytes are malformed. Does not verify the signatures. */
     public static @Nullable Evidence read(Bytes bytes, Hasher hasher) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         Bytes first = from.sized(MESSAGE_BYTES_MAX);
         Bytes second = from.sized(MESSAGE_BYTES_MAX);
         Content one = from.isComplete() ? DecisionCodec.read(first, hasher) : null;

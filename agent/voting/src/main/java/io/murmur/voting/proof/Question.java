@@ -48,8 +48,7 @@ public record Question(String text, List<String> choices, long endMillis) {
 
     /** Decodes a question; null if the bytes are malformed. */
     public static @Nullable Question read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         long endMillis = from.u64();
         String text = from.text(TEXT_BYTES_MAX);
         int size = from.u8();

@@ -47,8 +47,7 @@ public final class VoterStateCodec {
 
     /** Decodes a state; null if the bytes are malformed. */
     public static @Nullable VoterState read(Bytes bytes, Hasher hasher) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         long height = from.u64();
         int round = from.u16();
         Step step = step(from);

@@ -38,10 +38,8 @@ public record Definition(String name, Shape shape, boolean publish) {
         if (name == null) {
             return null;
         }
-        RecordReader from = new RecordReader(Bytes.of(entry.value()));
-        from.check(from.u8() == FORMAT);
-        Definition definition = readOptions(name, from);
-        return from.isComplete() ? definition : null;
+        RecordReader from = RecordReader.ofFormat(FORMAT, Bytes.of(entry.value()));
+        return from.ifComplete(readOptions(name, from));
     }
 
     public Bytes key() {

@@ -57,8 +57,7 @@ public final class Readings {
     /** Decodes an entry's value. A malformed one has no readings. */
     public static Readings decode(Bytes value) {
         SortedMap<String, Reading> byName = new TreeMap<>();
-        RecordReader from = new RecordReader(value);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, value);
         int count = from.u8();
         from.check(count <= NAMES_MAX);
         for (int i = 0; i < count; i++) {

@@ -56,8 +56,7 @@ final class GatherCodec {
     static <T> @Nullable T decode(Bytes bytes, Function<RecordReader, T> reader) {
         RecordReader from = new RecordReader(bytes);
         try {
-            T value = reader.apply(from);
-            return from.isComplete() ? value : null;
+            return from.ifComplete(reader.apply(from));
         } catch (IllegalArgumentException e) {
             return null;
         }

@@ -55,7 +55,7 @@ final class IndexCodec {
                 case PART -> part(from);
                 default -> null;
             };
-            return from.isComplete() ? message : null;
+            return from.ifComplete(message);
         } catch (IllegalArgumentException e) {
             return null;
         }

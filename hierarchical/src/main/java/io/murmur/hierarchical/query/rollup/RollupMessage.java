@@ -73,6 +73,6 @@ sealed interface RollupMessage {
             default -> null;
         };
         from.check(!(message instanceof Counts counts) || counts.part < counts.parts);
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 }

@@ -60,6 +60,6 @@ sealed interface ValueMessage {
             }
             default -> null;
         };
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 }

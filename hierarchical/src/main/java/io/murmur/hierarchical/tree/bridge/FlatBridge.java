@@ -257,12 +257,7 @@ public final class FlatBridge {
 
     /** Leaves the flat swarm silently, like all its members. Remembers the departed, whose keys must stay expired. */
     private void stop(Roster roster) {
-        List<Member> departed = new ArrayList<>();
-        roster.forEach(member -> {
-            if (!member.status().live()) {
-                departed.add(member);
-            }
-        });
+        List<Member> departed = roster.select(member -> !member.status().live());
         local.flatRoster(departed.isEmpty() ? null : Roster.of(departed));
         endedNanos = local.nowNanos();
         flat = null;

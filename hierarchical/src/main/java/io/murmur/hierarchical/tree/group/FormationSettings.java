@@ -77,12 +77,6 @@ public record FormationSettings(
         return HOLD_DOWN_TIMES * vanishedNanos;
     }
 
-    /** Returns these settings with other group size limits. */
-    public FormationSettings withGroups(int max, int min) {
-        return new FormationSettings(
-                max, min, reportNanos, vanishedNanos, orphanNanos, nearNanos, forgetNanos, tellings, relays);
-    }
-
     /** Returns the defaults for a local network. */
     public static FormationSettings lan() {
         return new FormationSettings(

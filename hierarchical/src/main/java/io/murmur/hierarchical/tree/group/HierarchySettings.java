@@ -29,10 +29,6 @@ public record HierarchySettings(
     /** The number of unit levels in a swarm of a million agents. */
     private static final int LEVELS = 3;
 
-    public HierarchySettings with(FormationSettings newFormation) {
-        return new HierarchySettings(spread, election, newFormation, priority, intervalNanos);
-    }
-
     /**
      * Returns an upper bound on the time until every agent knows that a group is unreachable. The group's unit times it
      * out, reports carry that up level by level, and leaders push it down at a limited rate.

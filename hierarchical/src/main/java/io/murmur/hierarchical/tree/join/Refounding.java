@@ -6,7 +6,6 @@ import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -148,12 +147,6 @@ final class Refounding {
 
     /** Returns the other members that may be running. */
     static List<Member> survivors(AgentContext local) {
-        List<Member> peers = new ArrayList<>();
-        local.roster().forEach(member -> {
-            if (member.status() == Status.ALIVE && member.id() != local.id()) {
-                peers.add(member);
-            }
-        });
-        return peers;
+        return local.roster().select(member -> member.status() == Status.ALIVE && member.id() != local.id());
     }
 }

@@ -144,7 +144,8 @@ final class GroupSplit {
                 founders,
                 other,
                 above,
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Chooses a half's initial leader: this agent, else a deputy, else a voter, else the half's first member. */

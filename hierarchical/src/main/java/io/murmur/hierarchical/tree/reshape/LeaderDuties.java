@@ -289,7 +289,7 @@ public final class LeaderDuties {
         boolean costsQuorum = costsQuorum(membership, dissolving);
         if (leader != null && !postpones(membership.level(), costsQuorum) && isConfirmed(into)) {
             TreeMessage order = new TreeMessage.Merge(
-                    dissolving.group(), membership.election().term(), into);
+                    dissolving.group(), membership.election().term(), into, null);
             local.send(leader.address(), TreeCodec.wrap(order));
             summaries.reports(membership.level()).merge(dissolving.group(), local.nowNanos());
             leaderDirectory.remove(membership.level(), dissolving.group());

@@ -162,13 +162,7 @@ public final class ReshapeOrders {
 
     /** Returns the known members on one side, including dead and departed ones. */
     private List<Member> members(Side side) {
-        List<Member> peers = new ArrayList<>();
-        local.roster().forEach(member -> {
-            if (side.holds(Location.of(member))) {
-                peers.add(member);
-            }
-        });
-        return peers;
+        return local.roster().select(member -> side.holds(Location.of(member)));
     }
 
     /** Returns one half's directory. Both halves retain the absent groups, which have no location to divide them by. */
@@ -192,7 +186,7 @@ public final class ReshapeOrders {
         assert into.level() == membership.level() : "merges into another level";
         TreeMessage.Merge order = new OrderSignatures(local)
                 .sign(new TreeMessage.Merge(
-                        membership.group(), membership.election().term(), into.brief()));
+                        membership.group(), membership.election().term(), into.brief(), null));
         members.all(membership.level()).forEach(member -> queue.add(member.contact(), order));
         dissolved.remember(membership.group(), order, local.nowNanos());
         local.observe(new TreeEvent.Merged(membership.level(), membership.group(), into.group()));

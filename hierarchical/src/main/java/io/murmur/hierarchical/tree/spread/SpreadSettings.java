@@ -85,23 +85,6 @@ public record SpreadSettings(
         return (long) starters * (payloadsMax == 0 ? FANOUT : payloadsMax);
     }
 
-    /** Returns these settings with other send limits. */
-    public SpreadSettings withBounds(long bytesPerSecond, int payloads, int datagrams) {
-        return new SpreadSettings(
-                payloads,
-                datagrams,
-                copies,
-                starters,
-                resendNanos,
-                attemptsMax,
-                announcements,
-                announcementNanos,
-                waitingMax,
-                announcedMax,
-                directMax,
-                bytesPerSecond);
-    }
-
     /** Returns the defaults for a local network. */
     public static SpreadSettings lan() {
         return new SpreadSettings(0, 0, 7, 16, 200 * MILLI, 4, List.of(4, 2), 20 * MILLI, 80, 4_096, 12, BANDWIDTH);

@@ -54,8 +54,7 @@ public final class SavedTreeCodec {
                     readDescriptors(from),
                     from.list(
                             from.u8(), each -> Directory.of(each.u64(), TreeParts.level(each), readDescriptors(each))));
-            SavedTree saved = new SavedTree(view, from.list(from.u16(), TopCodec::readLoss));
-            return from.isComplete() ? saved : null;
+            return from.ifComplete(new SavedTree(view, from.list(from.u16(), TopCodec::readLoss)));
         } catch (IllegalArgumentException invalid) {
             return null; // a value's constructor rejected its fields
         }

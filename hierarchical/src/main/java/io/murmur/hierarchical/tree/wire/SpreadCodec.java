@@ -37,7 +37,7 @@ public final class SpreadCodec {
             case CARRIED -> new SpreadMessage.CarryAck(from.u32());
             default -> null;
         };
-        return from.isComplete() ? message : null;
+        return from.ifComplete(message);
     }
 
     private static SpreadMessage.@Nullable Carry carry(RecordReader from) {

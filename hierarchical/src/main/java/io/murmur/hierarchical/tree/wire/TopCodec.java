@@ -74,8 +74,7 @@ public final class TopCodec {
     public static @Nullable TopMessage read(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
         try {
-            TopMessage message = from.u8() == Family.TOP ? message(from) : null;
-            return from.isComplete() ? message : null;
+            return from.ifComplete(from.u8() == Family.TOP ? message(from) : null);
         } catch (IllegalArgumentException invalid) {
             return null; // a value's constructor rejected its fields
         }

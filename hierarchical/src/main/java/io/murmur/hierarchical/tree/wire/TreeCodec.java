@@ -243,8 +243,7 @@ public final class TreeCodec {
 
     private static @Nullable TreeMessage read(RecordReader from) {
         try {
-            TreeMessage message = from.u8() == Family.TREE ? message(from) : null;
-            return from.isComplete() ? message : null;
+            return from.ifComplete(from.u8() == Family.TREE ? message(from) : null);
         } catch (IllegalArgumentException invalid) {
             return null; // a value's constructor rejected its fields
         }
@@ -262,7 +261,7 @@ public final class TreeCodec {
             case LISTING ->
                 new TreeMessage.Listing(TreeParts.level(from), from.u64(), TreeParts.readDescriptors(from, 255));
             case SPLIT -> readSplit(from);
-            case MERGE -> new TreeMessage.Merge(from.u64(), from.u64(), TreeParts.readDescriptor(from));
+            case MERGE -> new TreeMessage.Merge(from.u64(), from.u64(), TreeParts.readDescriptor(from), null);
             case REFERRAL ->
                 new TreeMessage.Referral(
                         TreeParts.count(from, Zone.LABEL_BYTES_MAX),
@@ -322,7 +321,8 @@ public final class TreeCodec {
                 Ids.of(founders),
                 readHalf(from),
                 TreeParts.readDescriptor(from),
-                TreeParts.readContacts(from, TreeMessage.CONTACTS_MAX));
+                TreeParts.readContacts(from, TreeMessage.CONTACTS_MAX),
+                null);
     }
 
     private static TreeMessage.Split.Half readHalf(RecordReader from) {

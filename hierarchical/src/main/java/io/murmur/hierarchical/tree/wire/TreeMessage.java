@@ -95,19 +95,6 @@ public sealed interface TreeMessage {
             List<Contact> relayTo,
             @Nullable OrderSignature signature)
             implements Order {
-        /** An unsigned order. */
-        public Split(
-                int level,
-                long group,
-                long term,
-                Side side,
-                Half half,
-                Ids founders,
-                Half other,
-                Descriptor above,
-                List<Contact> relayTo) {
-            this(level, group, term, side, half, founders, other, above, relayTo, null);
-        }
 
         public Split {
             relayTo = List.copyOf(relayTo);
@@ -174,10 +161,6 @@ public sealed interface TreeMessage {
             long term,
             Descriptor into,
             @Nullable OrderSignature signature) implements Order {
-        /** An unsigned order. */
-        public Merge(long group, long term, Descriptor into) {
-            this(group, term, into, null);
-        }
 
         @Override
         public Merge signed(@Nullable OrderSignature by) {

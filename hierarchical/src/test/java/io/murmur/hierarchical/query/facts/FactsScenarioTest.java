@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
@@ -20,6 +21,7 @@ import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,10 +60,10 @@ class FactsScenarioTest {
                 0,
                 lan.contentBytesMax(),
                 lan.convergenceSamples());
-        HierarchySettings tree = HierarchySettings.lan().with(formation.withGroups(6, 2));
-        return new Swarm(Settings.lan().with(gossip), 35)
+        HierarchySettings tree = TreeSettings.withGroups(formation, 6, 2);
+        return new Swarm(TestSettings.withGossip(Settings.lan(), gossip), 35)
                 .extending(local ->
-                        new Hierarchy(local, tree, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
+                        new Hierarchy(local, tree, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, null));
     }
 
     /** Starts agents that publish their tags before they have a group. */
@@ -121,7 +123,7 @@ class FactsScenarioTest {
     }
 
     private void leave(int agent) {
-        swarm.act(agent, running -> running.leave(swarm.nowNanos()));
+        swarm.act(agent, running -> running.leave(swarm.nowNanos(), 0));
         swarm.run(6 * SECOND);
         swarm.crash(agent);
     }

@@ -3,6 +3,7 @@ package io.murmur.hierarchical.tree.join;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
@@ -78,7 +79,7 @@ class GroupFinderTest {
         GroupFinder full = new GroupFinder(
                 bench.local,
                 groups,
-                FormationSettings.lan().withGroups(4, 2),
+                TreeSettings.withGroups(4, 2).formation(),
                 new GroupMoves(bench.local, HierarchySettings.lan(), groups));
         assertEquals(100, admitted(full, 0));
         assertEquals(25, admitted(full, 100 * Swarm.MILLI));

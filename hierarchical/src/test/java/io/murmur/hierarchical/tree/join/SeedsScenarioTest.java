@@ -32,7 +32,8 @@ class SeedsScenarioTest {
                             HierarchySettings.lan(),
                             KnownTree.NONE,
                             ElectionStore.FORGETFUL,
-                            ValueInterner.NONE));
+                            ValueInterner.NONE,
+                            null));
             Random random = new Random(seed);
             for (int agent = 0; agent < SEEDS + 2; agent++) {
                 swarm.join(IntStream.range(0, SEEDS).toArray());

@@ -122,7 +122,8 @@ class GroupSplitProperties {
                             alone,
                             order.other(),
                             order.above(),
-                            List.of()),
+                            List.of(),
+                            null),
                     signature));
             assertFalse(signatures.isValid(
                     new TreeMessage.Split(
@@ -134,7 +135,8 @@ class GroupSplitProperties {
                             Ids.NONE,
                             order.half(),
                             order.above(),
-                            List.of()),
+                            List.of(),
+                            null),
                     signature));
         }
     }

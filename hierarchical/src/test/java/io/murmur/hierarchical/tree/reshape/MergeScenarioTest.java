@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.GrownTree;
-import io.murmur.hierarchical.tree.group.FormationSettings;
-import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.testing.Swarm;
@@ -16,12 +15,8 @@ class MergeScenarioTest {
     private static final int GROUP_MAX = 8;
     private static final int GROUP_MIN = 4;
 
-    private final GrownTree tree = new GrownTree(
-                    GROUP_MAX + 1,
-                    Settings.lan(),
-                    HierarchySettings.lan().with(FormationSettings.lan().withGroups(GROUP_MAX, GROUP_MIN)),
-                    1)
-            .settle();
+    private final GrownTree tree =
+            new GrownTree(GROUP_MAX + 1, Settings.lan(), TreeSettings.withGroups(GROUP_MAX, GROUP_MIN), 1).settle();
 
     private int size(int agent) {
         return tree.swarm.agent(agent).roster().live();

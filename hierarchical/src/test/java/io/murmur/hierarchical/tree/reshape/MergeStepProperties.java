@@ -8,6 +8,7 @@ import static io.murmur.hierarchical.tree.reshape.MergeStep.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.reshape.MergeStep.Top;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ import net.jqwik.api.Provide;
 
 /** The steps that leaders choose on their own complement each other. */
 class MergeStepProperties {
-    private static final FormationSettings SETTINGS = FormationSettings.lan().withGroups(8, 3);
+    private static final FormationSettings SETTINGS =
+            TreeSettings.withGroups(8, 3).formation();
     private static final Set<Set<MergeStep>> COMPLEMENTS =
             Set.of(Set.of(ATTACH, WAIT), Set.of(MERGE, ABSORB), Set.of(FOUND, WAIT));
 

@@ -56,7 +56,8 @@ class ReshapeOrdersTest {
                 founders(founders),
                 new Half(other, List.of(contact(20))),
                 group(UNIT, 1, 20),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** The order for the founders of this agent's half. */

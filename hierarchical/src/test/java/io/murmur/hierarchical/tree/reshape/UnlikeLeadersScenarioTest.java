@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.group.ElectionStore;
-import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
@@ -30,10 +30,9 @@ class UnlikeLeadersScenarioTest {
     private static long secondsToUnite(long seed) {
         Swarm swarm = new Swarm(Settings.lan(), seed);
         for (int i = 0; i < 2 * SIDE; i++) {
-            HierarchySettings settings =
-                    HierarchySettings.lan().with(FormationSettings.lan().withGroups(8, i < SIDE ? 4 : 2));
+            HierarchySettings settings = TreeSettings.withGroups(8, i < SIDE ? 4 : 2);
             swarm.extending(local ->
-                    new Hierarchy(local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
+                    new Hierarchy(local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, null));
             swarm.join(i == 0 ? new int[0] : new int[] {0});
             swarm.run(2 * Swarm.SECOND);
         }

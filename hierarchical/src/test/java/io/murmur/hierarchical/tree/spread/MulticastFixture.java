@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree.spread;
 
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.wire.SpreadCodec;
@@ -36,7 +37,7 @@ final class MulticastFixture {
     static final long BEGINNING_NANOS = Swarm.START_NANOS;
 
     final RecordingHost host = new RecordingHost();
-    final SpreadSettings settings = SpreadSettings.lan().withBounds(1 << 20, 20, 32);
+    final SpreadSettings settings = TreeSettings.withSendLimits(1 << 20, 20, 32);
     final MutableContext local;
     final Budget budget;
     final UpdateRate rate;

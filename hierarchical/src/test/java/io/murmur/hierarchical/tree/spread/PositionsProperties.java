@@ -3,6 +3,7 @@ package io.murmur.hierarchical.tree.spread;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.testing.TreeSettings;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
 import java.util.ArrayList;
@@ -48,9 +49,13 @@ class PositionsProperties {
     void aLargeUnitKeepsItsPositions() {
         SpreadSettings lan = SpreadSettings.lan();
         assertEquals(320, positions(100, 2, 0, lan).count());
-        assertEquals(320, positions(100, 2, 0, lan.withBounds(1 << 30, 0, 0)).count());
         assertEquals(
-                400, positions(100, 2, 0, lan.withBounds(1 << 20, 100, 160)).count());
+                320,
+                positions(100, 2, 0, TreeSettings.withSendLimits(1 << 30, 0, 0)).count());
+        assertEquals(
+                400,
+                positions(100, 2, 0, TreeSettings.withSendLimits(1 << 20, 100, 160))
+                        .count());
     }
 
     private static Positions positions(int groups, int level, int millis, SpreadSettings settings) {

@@ -88,8 +88,8 @@ public final class GreetingCost {
             SwarmFile.CREDENTIAL.replace(
                     passport,
                     Credential.issue(issuer, delegation, owner.publicKey(), "a" + port, List.of(), clock.millis()));
-            ends.add(
-                    wire.start(port, 3, owner, new PassportAdmission(config.security(), store, new Troubles(), clock)));
+            ends.add(wire.start(
+                    port, 3, owner, new PassportAdmission(config.security(), store, null, new Troubles(), clock)));
         }
         for (Path path : List.of(key, passport, folder)) {
             Files.delete(path);

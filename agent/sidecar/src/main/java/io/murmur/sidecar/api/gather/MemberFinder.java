@@ -84,12 +84,7 @@ public final class MemberFinder {
      */
     public Covered<List<Member>> byName(String name) throws ApiException {
         Roster roster = node.view().roster();
-        List<Member> found = new ArrayList<>();
-        roster.forEach(member -> {
-            if (member.name().equals(name) && !member.isGone()) {
-                found.add(member);
-            }
-        });
+        List<Member> found = roster.select(member -> member.name().equals(name) && !member.isGone());
         if (!found.isEmpty() || !RecentGathers.hasOtherGroups(node)) {
             return new Covered<>(found, CoverageDocument.ofRoster(roster.live(), node));
         }

@@ -30,9 +30,7 @@ import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.authority.SwarmFile;
-import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.telemetry.FeatureSignals;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -53,10 +51,8 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
                 .responds(VersionDocument.class);
         Route access = Route.get(
                         "/v1/access",
-                        request -> ApiResponse.json(
-                                200,
-                                AccessDocument.of(
-                                        request.caller(), node.config().api().socket())))
+                        request -> ApiResponse.ok(AccessDocument.of(
+                                request.caller(), node.config().api().socket())))
                 .summary("Returns the caller's role.")
                 .responds(AccessDocument.class);
         return Stream.of(reloadAndKeyRoutes(), List.of(version, access), new HealthRoutes(node).routes(true))
@@ -66,18 +62,16 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
 
     private ApiResponse showVersion() {
         Member self = node.self();
-        return ApiResponse.json(
-                200,
-                new VersionDocument(
-                        version,
-                        Encodings.hex(self.id()),
-                        self.name(),
-                        Addresses.text(self.address()),
-                        self.plainIncarnation(),
-                        node.writer().hex(),
-                        version,
-                        Encodings.hex(self.id()),
-                        self.name()));
+        return ApiResponse.ok(new VersionDocument(
+                version,
+                Encodings.hex(self.id()),
+                self.name(),
+                Addresses.text(self.address()),
+                self.plainIncarnation(),
+                node.writer().hex(),
+                version,
+                Encodings.hex(self.id()),
+                self.name()));
     }
 
     private List<Route> reloadAndKeyRoutes() {
@@ -101,7 +95,7 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
                         .summary("Generates a key and distributes it to all agents.")
                         .responds(KeysDocument.class)
                         .problems(KEY_FILE, CUT, PERMIT, BUSY),
-                Route.post("/v1/key-permits", request -> permit(request.body()))
+                Route.post("/v1/key-permits", this::permit)
                         .role(AccessRole.ADMIN)
                         .summary(
                                 "Lets this agent change the swarm's keys. The body is a file that `murmur ca permit` writes.")
@@ -127,19 +121,18 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
 
     private ApiResponse reload() throws ApiException {
         try {
-            return ApiResponse.json(200, ReloadDocument.of(operations.reload().run()));
+            return ApiResponse.ok(ReloadDocument.of(operations.reload().run()));
         } catch (OperationException e) {
             throw toApiException(e);
         }
     }
 
-    private ApiResponse permit(byte[] body) throws ApiException {
+    private ApiResponse permit(ApiRequest request) throws ApiException {
+        KeyPermit permit = request.bodyWrittenBy("murmur ca permit", SwarmFile.KEY_PERMIT::parse);
         try {
-            KeyPermit permit = SwarmFile.KEY_PERMIT.parse(new String(body, StandardCharsets.UTF_8));
             operations.keys().permit(permit);
-            return ApiResponse.json(200, new KeyPermitDocument(permit.untilMillis()));
-        } catch (SwarmFileException e) {
-            throw ApiException.badRequest("the body must be a file written by `murmur ca permit`: " + e.getMessage());
+            return ApiResponse.ok(new KeyPermitDocument(permit.untilMillis()));
+
         } catch (OperationException e) {
             throw toApiException(e);
         }
@@ -186,7 +179,7 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
     private ApiResponse document(@Nullable Integer changed, GatherRequest request, long after, int limit)
             throws OperationException {
         SwarmKeys swarm = operations.keys().swarm();
-        return ApiResponse.json(200, KeysDocument.of(changed, swarm.list(request, after, limit), swarm.tally(request)));
+        return ApiResponse.ok(KeysDocument.of(changed, swarm.list(request, after, limit), swarm.tally(request)));
     }
 
     private static int number(String text) throws ApiException {

@@ -29,8 +29,7 @@ record CapacityRecord(
 
     /** Decodes a value, or returns null if it is malformed. */
     static @Nullable CapacityRecord read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         long entryBytes = from.u64();
         long contentBytes = from.u64();
         long setMillis = from.u64();

@@ -50,17 +50,15 @@ public record CapacityRoutes(Node node, SwarmCapacity capacity) implements Featu
         MemoryBudget budget = node.budget();
         Capacity swarm = budget.swarm();
         State state = node.view().state();
-        return ApiResponse.json(
-                200,
-                new CapacityDocument(
-                        swarm == null ? null : AmountDocument.of(swarm),
-                        AmountDocument.of(budget.heap().surelyHolds()),
-                        new AmountDocument(Limits.memoryBytes(state.size(), state.bytes()), budget.contentBytes()),
-                        budget.fill(),
-                        budget.isSmall(),
-                        node.view().missing().examples().stream()
-                                .map(CapacityRoutes::name)
-                                .toList()));
+        return ApiResponse.ok(new CapacityDocument(
+                swarm == null ? null : AmountDocument.of(swarm),
+                AmountDocument.of(budget.heap().surelyHolds()),
+                new AmountDocument(Limits.memoryBytes(state.size(), state.bytes()), budget.contentBytes()),
+                budget.fill(),
+                budget.isSmall(),
+                node.view().missing().examples().stream()
+                        .map(CapacityRoutes::name)
+                        .toList()));
     }
 
     private static String name(Entry entry) {

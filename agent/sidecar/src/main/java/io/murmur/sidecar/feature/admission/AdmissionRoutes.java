@@ -30,10 +30,8 @@ import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
-import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.chain.Passports;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +59,7 @@ public record AdmissionRoutes(
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.post("/v1/revocations", request -> ApiResponse.json(200, publish(request)))
+                Route.post("/v1/revocations", request -> ApiResponse.ok(publish(request)))
                         .role(AccessRole.ADMIN)
                         .summary("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
                         .parameters(FORCE)
@@ -69,11 +67,11 @@ public record AdmissionRoutes(
                         .responds(RevocationDocument.class)
                         .writesEntries()
                         .problems(NO_AUTHORITY, FORGED, ProblemKind.ISSUER),
-                Route.get("/v1/revocations", _ -> ApiResponse.json(200, list()))
+                Route.get("/v1/revocations", _ -> ApiResponse.ok(list()))
                         .summary("Lists the revocations and retirements that the agent has received.")
                         .responds(RevocationsDocument.class)
                         .problems(NO_AUTHORITY),
-                Route.get("/v1/admission", _ -> ApiResponse.json(200, describe()))
+                Route.get("/v1/admission", _ -> ApiResponse.ok(describe()))
                         .summary("Returns which members of the agent's group have not presented a valid passport.")
                         .responds(AdmissionDocument.class));
     }
@@ -119,7 +117,7 @@ public record AdmissionRoutes(
 
     private RevocationDocument publish(ApiRequest request) throws ApiException {
         new VotingPreconditions(node).requireAuthority();
-        Revocation revocation = read(request.body());
+        Revocation revocation = request.bodyWrittenBy("murmur ca revoke", SwarmFile.REVOCATION::parse);
         Hasher hasher = new Hasher();
         VotingPreconditions.requireSigned(
                 admission.authorities().all(),
@@ -168,13 +166,5 @@ public record AdmissionRoutes(
     private Bytes value(byte[] key) {
         Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.position(key, new Hasher()));
         return entry == null ? Bytes.NONE : Bytes.of(entry.value());
-    }
-
-    private static Revocation read(byte[] body) throws ApiException {
-        try {
-            return SwarmFile.REVOCATION.parse(new String(body, StandardCharsets.UTF_8));
-        } catch (SwarmFileException e) {
-            throw ApiException.badRequest("the body must be a file written by `murmur ca revoke`: " + e.getMessage());
-        }
     }
 }

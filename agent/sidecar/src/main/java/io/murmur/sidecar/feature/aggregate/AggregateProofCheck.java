@@ -106,8 +106,8 @@ public final class AggregateProofCheck {
             return Finding.rejected("the document has no proof; request one with --proof");
         }
         try {
-            RecordReader from = new RecordReader(Bytes.of(Base64.getDecoder().decode(document.proof())));
-            from.check(from.u8() == FORMAT);
+            RecordReader from =
+                    RecordReader.ofFormat(FORMAT, Bytes.of(Base64.getDecoder().decode(document.proof())));
             Definition definition = new Definition(Fields.text(from), Shape.read(from), false);
             Total total = Total.read(definition, from);
             return from.isComplete() ? check(document, definition, total) : Finding.rejected(MALFORMED);

@@ -116,13 +116,11 @@ public final class AggregateRoutes implements Feature {
     }
 
     private ApiResponse list() {
-        return ApiResponse.json(
-                200,
-                new AggregatesDocument(new Definitions()
-                        .all(requests.node().view().state()).stream()
-                                .map(AggregateDefinitionDocument::of)
-                                .sorted(Comparator.comparing(AggregateDefinitionDocument::name))
-                                .toList()));
+        return ApiResponse.ok(new AggregatesDocument(new Definitions()
+                .all(requests.node().view().state()).stream()
+                        .map(AggregateDefinitionDocument::of)
+                        .sorted(Comparator.comparing(AggregateDefinitionDocument::name))
+                        .toList()));
     }
 
     private ApiResponse define(ApiRequest request) throws ApiException {
@@ -143,7 +141,7 @@ public final class AggregateRoutes implements Feature {
                         next.name() + " takes " + (shape.equals(Shape.TEXT) ? "numbers" : "texts")
                                 + "; delete it first, or use another name");
             }
-            ApiResponse response = ApiResponse.json(200, AggregateDefinitionDocument.of(next));
+            ApiResponse response = ApiResponse.ok(AggregateDefinitionDocument.of(next));
             return response.wrote(
                     requests.entries().put(next.key().toArray(), next.value().toArray(), Scope.SWARM, Condition.NONE));
         }
@@ -151,7 +149,7 @@ public final class AggregateRoutes implements Feature {
 
     private ApiResponse delete(ApiRequest request) throws ApiException {
         Definition definition = requests.definition(request);
-        return ApiResponse.json(200, AggregateDefinitionDocument.of(definition))
+        return ApiResponse.ok(AggregateDefinitionDocument.of(definition))
                 .wrote(requests.entries().delete(definition.key().toArray(), Scope.SWARM, Condition.NONE));
     }
 
@@ -161,7 +159,7 @@ public final class AggregateRoutes implements Feature {
                 proof ? AggregateOperation.PROVE : AggregateOperation.READ,
                 () -> read(request, proof),
                 document -> Objects.requireNonNull(document.coverage()).partial());
-        return ApiResponse.json(200, GatherParameters.requireWhole(request, total, AggregateRoutes::whyPartial));
+        return ApiResponse.ok(GatherParameters.requireWhole(request, total, AggregateRoutes::whyPartial));
     }
 
     private static @Nullable String whyPartial(AggregateDocument aggregate) {

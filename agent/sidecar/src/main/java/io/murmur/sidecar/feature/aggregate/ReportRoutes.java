@@ -111,7 +111,7 @@ public final class ReportRoutes implements Feature {
                 .byName()
                 .forEach((name, reading) -> values.add(
                         new ReportedValueDocument(name, reading.text() ? null : Reading.decimal(reading.value()))));
-        return ApiResponse.json(200, new ReportedValuesDocument(values));
+        return ApiResponse.ok(new ReportedValuesDocument(values));
     }
 
     @Override

@@ -55,24 +55,24 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/authority", request -> ApiResponse.json(200, describe(GatherRequest.of(request))))
+                Route.get("/v1/authority", request -> ApiResponse.ok(describe(GatherRequest.of(request))))
                         .summary("Counts the live agents by the authorities that they trust.")
                         .parameters(GatherParameters.GROUP, GatherParameters.WITHIN)
                         .responds(AuthorityDocument.class)
                         .problems(ProblemKind.NO_AUTHORITY, ProblemKind.BUSY),
-                Route.get("/v1/authority/former", _ -> ApiResponse.json(200, former()))
+                Route.get("/v1/authority/former", _ -> ApiResponse.ok(former()))
                         .readsState()
                         .summary("Lists what a former authority has signed, and the current one has not.")
                         .responds(FormerDocument.class)
                         .problems(ProblemKind.NO_AUTHORITY),
-                Route.post("/v1/authority/plans", request -> ApiResponse.json(200, plan(request.body())))
+                Route.post("/v1/authority/plans", request -> ApiResponse.ok(plan(request.body())))
                         .role(AccessRole.ADMIN)
                         .summary("Publishes a step in the replacement of the authority, from `murmur ca rotate`.")
                         .binaryRequestBody()
                         .responds(PublishedDocument.class)
                         .writesEntries()
                         .problems(ProblemKind.NO_AUTHORITY, ProblemKind.FORGED, ProblemKind.CUT),
-                Route.post("/v1/authority/passports", request -> ApiResponse.json(200, passport(request.body())))
+                Route.post("/v1/authority/passports", request -> ApiResponse.ok(passport(request.body())))
                         .role(AccessRole.ADMIN)
                         .summary("Sends an agent its passport with the signature of the new authority.")
                         .binaryRequestBody()
@@ -81,7 +81,7 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
                         .problems(ProblemKind.NO_AUTHORITY, ProblemKind.FORGED),
                 Route.post(
                                 "/v1/authority/deletions",
-                                request -> ApiResponse.json(200, deletions().apply(request.body())))
+                                request -> ApiResponse.ok(deletions().apply(request.body())))
                         .role(AccessRole.ADMIN)
                         .summary(
                                 "Deletes owned keys with tombstones that the authority has sealed, from `murmur delete --key`.")

@@ -68,7 +68,7 @@ public final class CensusRoutes implements Feature {
 
     private List<Route> agentRoutes() {
         return List.of(
-                Route.get("/v1/census/request", request -> ApiResponse.json(200, requests.rollRequest()))
+                Route.get("/v1/census/request", request -> ApiResponse.ok(requests.rollRequest()))
                         .summary("Returns this agent's request for a place on the roll, for the authority.")
                         .responds(RollRequestDocument.class)
                         .problems(NO_AUTHORITY, CENSUS),
@@ -84,9 +84,7 @@ public final class CensusRoutes implements Feature {
 
     private List<Route> censusRoutes() {
         return List.of(
-                Route.get(
-                                "/v1/censuses",
-                                request -> ApiResponse.json(200, CensusDescriptions.describe(requests.board())))
+                Route.get("/v1/censuses", request -> ApiResponse.ok(CensusDescriptions.describe(requests.board())))
                         .readsState()
                         .summary("Lists the open censuses and recent results.")
                         .responds(CensusesDocument.class)
@@ -100,23 +98,21 @@ public final class CensusRoutes implements Feature {
                         .problems(NO_AUTHORITY, CENSUS, QUESTIONS, NOT_SAVED, NOT_RUNNING),
                 Route.get(
                                 "/v1/censuses/{question}",
-                                request -> ApiResponse.json(
-                                        200, requests.read(request.keyText(), request.duration(Parameter.WAIT))))
+                                request -> ApiResponse.ok(
+                                        requests.read(request.keyText(), request.duration(Parameter.WAIT))))
                         .readsState()
                         .summary("Shows a census, and its result if it has one.")
                         .parameters(Parameter.WAIT)
                         .responds(CensusDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
-                Route.delete(
-                                "/v1/censuses/{question}",
-                                request -> ApiResponse.json(200, requests.cancel(request.keyText())))
+                Route.delete("/v1/censuses/{question}", request -> ApiResponse.ok(requests.cancel(request.keyText())))
                         .readsState()
                         .summary("Cancels a census that this agent asked.")
                         .responds(CensusDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, KEY_OWNER, CLOSED, NOT_SAVED, NOT_RUNNING),
                 Route.put(
                                 "/v1/censuses/{question}/answer",
-                                request -> ApiResponse.json(200, requests.answer(request.keyText(), request.body())))
+                                request -> ApiResponse.ok(requests.answer(request.keyText(), request.body())))
                         .readsState()
                         .summary("Answers a census on behalf of this agent. The answer is final.")
                         .requestBody(AnswerDocument.class)
@@ -125,7 +121,7 @@ public final class CensusRoutes implements Feature {
                                 NO_AUTHORITY, NOT_FOUND, NOT_A_VOTER, ANSWERED, CLOSED, CENSUS, NOT_SAVED, NOT_RUNNING),
                 Route.get(
                                 "/v1/censuses/{question}/certificate",
-                                request -> ApiResponse.json(200, requests.certificate(request.keyText())))
+                                request -> ApiResponse.ok(requests.certificate(request.keyText())))
                         .readsState()
                         .summary("Returns the certificate of a census that this agent asked.")
                         .responds(CertificateDocument.class)

@@ -27,8 +27,7 @@ record Enrollee(long id, long token, long millis, Address from, String name) {
 
     /** Decodes a page; empty if it is malformed. */
     static List<Enrollee> decode(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         List<Enrollee> page = from.list(
                 from.u8(),
                 item -> new Enrollee(

@@ -85,8 +85,7 @@ record EnrolmentRequest(
 
     /** Decodes a request; null if the bytes are malformed. Verifies no signature. */
     static @Nullable EnrolmentRequest read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         EnrolmentRequest request = new EnrolmentRequest(
                 from.u64(),
                 from.u64(),

@@ -30,8 +30,7 @@ sealed interface EnrolmentResponse {
 
     /** Decodes a response; null if the bytes are malformed. */
     static @Nullable EnrolmentResponse read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         long nonce = from.u64();
         int code = from.u8();
         if (code != GRANTED) {

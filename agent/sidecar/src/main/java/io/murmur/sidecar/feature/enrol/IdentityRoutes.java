@@ -28,10 +28,10 @@ public record IdentityRoutes(Node node, OwnerKey key) implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/passport-request", _ -> ApiResponse.json(200, request()))
+                Route.get("/v1/passport-request", _ -> ApiResponse.ok(request()))
                         .summary("Returns this agent's request for a passport, for the authority.")
                         .responds(PassportRequestDocument.class),
-                Route.get("/v1/member-keys/{id}", request -> ApiResponse.json(200, memberKey(request)))
+                Route.get("/v1/member-keys/{id}", request -> ApiResponse.ok(memberKey(request)))
                         .summary("Fetches the public key of a running member of any group, for the authority.")
                         .responds(MemberKeyDocument.class)
                         .problems(ProblemKind.NOT_FOUND));

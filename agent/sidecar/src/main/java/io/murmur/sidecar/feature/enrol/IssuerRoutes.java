@@ -25,7 +25,6 @@ import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.SwarmFile;
-import io.murmur.sidecar.trust.authority.SwarmFileException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,11 +44,11 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/v1/issuers", _ -> ApiResponse.json(200, list()))
+                Route.get("/v1/issuers", _ -> ApiResponse.ok(list()))
                         .summary("Lists the agents that have a valid delegation, and those that had one.")
                         .responds(IssuersDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER),
-                Route.post("/v1/delegations", request -> ApiResponse.json(200, publish(request)))
+                Route.post("/v1/delegations", request -> ApiResponse.ok(publish(request)))
                         .role(AccessRole.ADMIN)
                         .summary(
                                 "Sends a delegation to its agent. The body is a file that `murmur ca delegate` writes.")
@@ -93,7 +92,7 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
 
     private DelegationDocument publish(ApiRequest request) throws ApiException {
         Issuing own = require();
-        DelegationFile file = read(request.body());
+        DelegationFile file = request.bodyWrittenBy("murmur ca delegate", DelegationFile::parse);
         Trust trust = own.trust();
         VotingPreconditions.requireSigned(trust.authorities().all(), key -> file.isSignedBy(key, trust.signatures()));
         Delegation sent = file.delegation();
@@ -145,14 +144,6 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
                 throw ApiException.badRequest(agent + " has a delegation that ends later, at "
                         + Instant.ofEpochMilli(held.delegation().untilMillis()));
             }
-        }
-    }
-
-    private static DelegationFile read(byte[] body) throws ApiException {
-        try {
-            return DelegationFile.parse(new String(body, StandardCharsets.UTF_8));
-        } catch (SwarmFileException e) {
-            throw ApiException.badRequest("the body must be a file written by `murmur ca delegate`: " + e.getMessage());
         }
     }
 

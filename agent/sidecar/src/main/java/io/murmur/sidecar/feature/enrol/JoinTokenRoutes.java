@@ -79,9 +79,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                         .summary("Lists the join tokens that this issuer redeems, without their secrets.")
                         .responds(JoinTokensDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER),
-                Route.get(
-                                "/v1/enrolments",
-                                _ -> ApiResponse.json(200, (issuing == null ? issuer() : issuing).enrolments()))
+                Route.get("/v1/enrolments", _ -> ApiResponse.ok((issuing == null ? issuer() : issuing).enrolments()))
                         .role(AccessRole.ADMIN)
                         .summary("Lists the agents that join tokens have enrolled, also those of deleted tokens.")
                         .responds(EnrolmentsDocument.class)
@@ -156,8 +154,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                                 + " deleted tokens until they expire; replacing the authority ends those");
             }
             own.share();
-            return ApiResponse.json(200, JoinTokenDocument.of(added, token.text()))
-                    .withHeader("Cache-Control", "no-store");
+            return ApiResponse.ok(JoinTokenDocument.of(added, token.text())).withHeader("Cache-Control", "no-store");
         } catch (IOException e) {
             throw notSaved(e);
         }
@@ -194,13 +191,11 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     }
 
     private ApiResponse list() throws ApiException {
-        return ApiResponse.json(
-                200,
-                new JoinTokensDocument(
-                        issuer().tokens().list().stream()
-                                .map(token -> JoinTokenDocument.of(token, null))
-                                .toList(),
-                        issuer().pendingMillis()));
+        return ApiResponse.ok(new JoinTokensDocument(
+                issuer().tokens().list().stream()
+                        .map(token -> JoinTokenDocument.of(token, null))
+                        .toList(),
+                issuer().pendingMillis()));
     }
 
     private ApiResponse delete(ApiRequest request) throws ApiException {
@@ -214,7 +209,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                 throw new ApiException(Problem.notFound("this agent has no join token with that id"));
             }
             own.share();
-            return ApiResponse.json(200, JoinTokenDocument.of(deleted, null));
+            return ApiResponse.ok(JoinTokenDocument.of(deleted, null));
         } catch (IOException e) {
             throw notSaved(e);
         }

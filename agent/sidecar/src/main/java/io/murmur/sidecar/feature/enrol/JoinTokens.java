@@ -163,12 +163,6 @@ public final class JoinTokens {
         unconfirmed.clear();
     }
 
-    /** Adds a token that delivers no keys. Returns null if that would exceed a limit. */
-    @Nullable
-    Status add(Bytes key, long untilMillis, int uses, long nowMillis) throws IOException {
-        return add(new TokenTerms(key, authorityId(), untilMillis, uses, false), nowMillis);
-    }
-
     /** Adds a token. Returns null if that would exceed a limit. */
     synchronized @Nullable Status add(TokenTerms terms, long nowMillis) throws IOException {
         long allUses = Stream.concat(validFrom(self, nowMillis), Stream.of(terms))

@@ -44,8 +44,7 @@ record LogGaps(Set<Long> ids) {
 
     /** Bytes that are malformed, or of a later format, stand for all tokens. */
     static LogGaps decode(Bytes bytes, long authority) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         Set<Long> ids = Set.copyOf(from.list(from.u8(), RecordReader::u64));
         return new LogGaps(from.isComplete() ? ids : Set.of(authority));
     }

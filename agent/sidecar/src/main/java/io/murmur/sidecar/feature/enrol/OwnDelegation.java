@@ -43,10 +43,6 @@ final class OwnDelegation {
     private volatile @Nullable DelegationFile loaded;
     private volatile boolean retired;
 
-    OwnDelegation(Path file, Bytes self, Trust trust, Troubles troubles) {
-        this(List.of(file), true, self, trust, troubles);
-    }
-
     /**
      * Creates the tracker, without reading a file.
      *

@@ -46,7 +46,7 @@ final class EventRequests {
     ApiResponse send(ApiRequest request) throws ApiException {
         SwarmEvent event = event(request, TagRoutes.audience(request), null);
         Entry sent = send(event);
-        return ApiResponse.json(200, EventDocument.of(event, sent, 0, null)).wrote(sent);
+        return ApiResponse.ok(EventDocument.of(event, sent, 0, null)).wrote(sent);
     }
 
     /** Publishes a query, and returns its entry. */

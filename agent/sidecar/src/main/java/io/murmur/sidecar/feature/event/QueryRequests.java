@@ -29,7 +29,6 @@ import io.murmur.sidecar.host.node.OpenQueries.MemberResponse;
 import io.murmur.telemetry.FeatureSignals;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -92,16 +91,14 @@ final class QueryRequests {
             List<MemberResponse> responses = gathering.await(node, asked);
             sent.queried(outcome(expected, responses.size()), responses.size(), System.nanoTime() - startNanos);
             List<ReplyDocument> replies = replies(responses, asked);
-            return ApiResponse.json(
-                    200,
-                    new QueryDocument(
-                            EventRequests.name(request),
-                            expected,
-                            replies.size(),
-                            replies,
-                            targets.matching(),
-                            oneIn,
-                            targets.coverage()));
+            return ApiResponse.ok(new QueryDocument(
+                    EventRequests.name(request),
+                    expected,
+                    replies.size(),
+                    replies,
+                    targets.matching(),
+                    oneIn,
+                    targets.coverage()));
         } catch (InterruptedException e) {
             throw ApiException.interrupted();
         }
@@ -157,13 +154,7 @@ final class QueryRequests {
 
     /** Returns the live members of a flat swarm that match the audience. */
     private List<Member> known(Audience audience) {
-        List<Member> known = new ArrayList<>();
-        node.view().roster().forEach(member -> {
-            if (member.status().live() && audience.includes(member, tags)) {
-                known.add(member);
-            }
-        });
-        return known;
+        return node.view().roster().select(member -> member.status().live() && audience.includes(member, tags));
     }
 
     private List<ReplyDocument> replies(List<MemberResponse> answers, List<Member> asked) throws ApiException {

@@ -83,6 +83,6 @@ public sealed interface Login {
                 ? new Data(from.bytes(TICKET_BYTES))
                 : new Control(from.u8() == 1, from.text(Member.NAME_BYTES_MAX), from.bytes(OwnerKey.SEAL_BYTES));
         from.check(!(login instanceof Control control) || Tokens.isValidName(control.job));
-        return from.isComplete() ? login : null;
+        return from.ifComplete(login);
     }
 }

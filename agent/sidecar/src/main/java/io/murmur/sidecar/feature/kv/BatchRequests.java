@@ -80,7 +80,7 @@ final class BatchRequests {
         }
         List<EntryDocument> written =
                 apply(drafts).stream().map(entries::document).toList();
-        return ApiResponse.json(200, new WrittenDocument(written))
+        return ApiResponse.ok(new WrittenDocument(written))
                 .wrote(written.stream().map(EntryDocument::label).toList());
     }
 
@@ -134,7 +134,7 @@ final class BatchRequests {
         if (!more) {
             AgentCalls.await(node.synced()); // an earlier attempt may have left unsaved deletions
         }
-        return ApiResponse.json(200, new DeletedDocument(visible(found.subList(0, done), view), more));
+        return ApiResponse.ok(new DeletedDocument(visible(found.subList(0, done), view), more));
     }
 
     /** Deletes entries in their order, and returns how many. It stops early if the agent is busy. */

@@ -32,17 +32,17 @@ public record DiscardedRoutes(Node node, DiscardedStore store, DiscardedWatch wa
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/discarded", request -> ApiResponse.json(200, list(request)))
+                Route.get("/v1/discarded", request -> ApiResponse.ok(list(request)))
                         .summary("Lists the values that this agent discarded after an absence beyond the horizon.")
                         .parameters(PREFIX, Parameter.LIMIT)
                         .responds(DiscardedDocument.class),
-                Route.post("/v1/discarded/restore", request -> ApiResponse.json(200, restore(select(request))))
+                Route.post("/v1/discarded/restore", request -> ApiResponse.ok(restore(select(request))))
                         .role(AccessRole.ADMIN)
                         .summary("Restores discarded values throughout the swarm, with their versions and owners.")
                         .parameters(PREFIX)
                         .responds(DiscardedResultDocument.class)
                         .writesEntries(),
-                Route.delete("/v1/discarded", request -> ApiResponse.json(200, drop(select(request))))
+                Route.delete("/v1/discarded", request -> ApiResponse.ok(drop(select(request))))
                         .role(AccessRole.ADMIN)
                         .summary("Drops discarded values for good.")
                         .parameters(PREFIX)

@@ -27,7 +27,7 @@ record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
                 ? ApiResponse.notModified()
                 : request.accepts("application/octet-stream")
                         ? ApiResponse.bytes(entries.value(entry))
-                        : ApiResponse.json(200, entries.document(entry));
+                        : ApiResponse.ok(entries.document(entry));
         return response.withHeader("ETag", Preconditions.tag(entry));
     }
 
@@ -67,7 +67,7 @@ record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
     }
 
     private ApiResponse response(Entry written) {
-        return ApiResponse.json(200, entries.document(written)).withHeader("ETag", Preconditions.tag(written));
+        return ApiResponse.ok(entries.document(written)).withHeader("ETag", Preconditions.tag(written));
     }
 
     ApiResponse delete(ApiRequest request) throws ApiException {
@@ -76,7 +76,7 @@ record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
                 keys.forWrite(request),
                 request.scope(),
                 Preconditions.of(request).asCondition());
-        return awaitCopies(deleted, replication, ApiResponse.json(200, EntryDocument.of(deleted)));
+        return awaitCopies(deleted, replication, ApiResponse.ok(EntryDocument.of(deleted)));
     }
 
     /** Waits for the requested copies. A timeout fails the request but does not undo the write. */

@@ -115,7 +115,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys, Applicat
 
     private ApiResponse list(ApiRequest request) throws ApiException {
         int max = request.number(LIMIT);
-        return ApiResponse.json(200, entries.list(request.scope(), keys.prefixes(request), after(request), max));
+        return ApiResponse.ok(entries.list(request.scope(), keys.prefixes(request), after(request), max));
     }
 
     private static byte @Nullable [] after(ApiRequest request) throws ApiException {
@@ -128,7 +128,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys, Applicat
     }
 
     private ApiResponse proof(ApiRequest request) throws ApiException {
-        return ApiResponse.json(200, entries.proof(keys.forRead(request), request.scope(), under(request)));
+        return ApiResponse.ok(entries.proof(keys.forRead(request), request.scope(), under(request)));
     }
 
     /** Maps the {@code under} parameter to a root: this agent's state root, or the one that all groups share. */
@@ -138,6 +138,6 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys, Applicat
 
     private ApiResponse convergence(ApiRequest request) throws ApiException {
         boolean groupOnly = request.choice(GatherParameters.GROUP).equals("true");
-        return ApiResponse.json(200, entries.convergence(keys.forRead(request), request.scope(), groupOnly));
+        return ApiResponse.ok(entries.convergence(keys.forRead(request), request.scope(), groupOnly));
     }
 }

@@ -125,8 +125,7 @@ public final class CounterRoutes implements Feature {
         View view = currentView(name);
         Counter counter = Counter.read(view.parts(), name);
         List<Part> proved = counter.parts().stream().limit(PROOFS_MAX).toList();
-        return ApiResponse.json(
-                200, CounterDocument.of(name, counter, proof ? MergingRequests.proofs(view, proved) : null));
+        return ApiResponse.ok(CounterDocument.of(name, counter, proof ? MergingRequests.proofs(view, proved) : null));
     }
 
     /** Responds with the counter as it was. The number of batches is fixed, because additions may continue. */
@@ -143,8 +142,7 @@ public final class CounterRoutes implements Feature {
             for (Entry tombstone : tombstones) {
                 requests.entries().awaitCopies(tombstone, copies, within);
             }
-            return ApiResponse.json(200, CounterDocument.of(name, counter, null))
-                    .wrote(List.of(name));
+            return ApiResponse.ok(CounterDocument.of(name, counter, null)).wrote(List.of(name));
         } catch (ApiException e) {
             if (tombstones.isEmpty()) {
                 throw e;
@@ -189,7 +187,7 @@ public final class CounterRoutes implements Feature {
             if (copies > 1) {
                 awaitCopies(name, copies, within);
             }
-            return ApiResponse.json(200, added).wrote(List.of(name));
+            return ApiResponse.ok(added).wrote(List.of(name));
         } catch (ApiException e) {
             return ApiResponse.problem(e.problem()).wrote(List.of(name));
         }

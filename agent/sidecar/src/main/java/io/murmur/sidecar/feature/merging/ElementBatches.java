@@ -43,7 +43,7 @@ record ElementBatches(MergingRequests requests, ValueKind kind) {
         List<Entry> written = requests.write(new ValueChange.PutAll(kind, name, read(name, request.body()))).stream()
                 .filter(entry -> !entry.isTombstone())
                 .toList();
-        ApiResponse response = ApiResponse.json(200, new ElementsWrittenDocument(written.size()));
+        ApiResponse response = ApiResponse.ok(new ElementsWrittenDocument(written.size()));
         return written.isEmpty() ? response : response.wrote(written.getFirst());
     }
 

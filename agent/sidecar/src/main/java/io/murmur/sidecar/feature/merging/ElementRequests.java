@@ -51,8 +51,7 @@ record ElementRequests(MergingRequests requests, Watches watches, ValueKind kind
         }
         String next = page.size() < found.size() ? page.getLast().getFirst().text() : null;
         int size = view.parts().size(kind, name);
-        return ApiResponse.json(
-                200,
+        return ApiResponse.ok(
                 kind == ValueKind.SET
                         ? new SetDocument(
                                 name,
@@ -84,7 +83,7 @@ record ElementRequests(MergingRequests requests, Watches watches, ValueKind kind
         if (parts.isEmpty()) {
             throw MergingRequests.absent(kind, name);
         }
-        return ApiResponse.json(200, kind == ValueKind.SET ? element(view, parts, proof) : field(view, parts, proof));
+        return ApiResponse.ok(kind == ValueKind.SET ? element(view, parts, proof) : field(view, parts, proof));
     }
 
     ApiResponse put(ApiRequest request) throws ApiException {

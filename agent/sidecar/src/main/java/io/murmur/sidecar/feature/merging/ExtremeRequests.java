@@ -27,8 +27,7 @@ record ExtremeRequests(MergingRequests requests, Watches watches, ValueKind kind
         if (part == null) {
             throw new ApiException(Problem.notFound("there is no " + Encodings.lower(kind) + " named " + name));
         }
-        return ApiResponse.json(
-                200, ExtremeDocument.of(part, proof ? MergingRequests.proofs(view, List.of(part)) : null));
+        return ApiResponse.ok(ExtremeDocument.of(part, proof ? MergingRequests.proofs(view, List.of(part)) : null));
     }
 
     ApiResponse offer(ApiRequest request) throws ApiException {

@@ -84,8 +84,7 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
     private ApiResponse names(ApiRequest request, ValueKind kind) throws ApiException {
         int max = request.number(Parameter.LIMIT);
         List<String> names = node.view().parts().names(kind, request.text(Parameter.AFTER), max + 1);
-        return ApiResponse.json(
-                200,
+        return ApiResponse.ok(
                 names.size() > max
                         ? new ValueNamesDocument(names.subList(0, max), names.get(max - 1))
                         : new ValueNamesDocument(names, null));
@@ -120,7 +119,7 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
             for (Entry entry : written) {
                 entries.awaitCopies(entry, copies, within);
             }
-            return ApiResponse.json(200, document.apply(written.getFirst())).wrote(written.getFirst());
+            return ApiResponse.ok(document.apply(written.getFirst())).wrote(written.getFirst());
         } catch (ApiException e) {
             return ApiResponse.problem(e.problem()).wrote(written.getFirst());
         }

@@ -78,6 +78,6 @@ public record ProofRoutes(Signers signers, Entries entries, RequestKeys keys, Fe
         }
         ProofCollector collector =
                 new ProofCollector(signers, Bytes.of(key), wanted, request.duration(WITHIN), signals.causedByRequest());
-        return ApiResponse.json(200, collector.collect(named));
+        return ApiResponse.ok(collector.collect(named));
     }
 }

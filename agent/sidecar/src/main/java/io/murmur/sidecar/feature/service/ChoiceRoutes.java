@@ -117,7 +117,7 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         List<ChosenDocument> chosen =
                 answer.agents().stream().map(agent -> document(agent, wish)).toList();
         String root = view.state().root(new Hasher()).hex();
-        return ApiResponse.json(200, new ChosenAgentsDocument(chosen, answer.candidates(), root, best.coverage()));
+        return ApiResponse.ok(new ChosenAgentsDocument(chosen, answer.candidates(), root, best.coverage()));
     }
 
     /** Chooses without the event loop, which a large flat swarm would hold up. */

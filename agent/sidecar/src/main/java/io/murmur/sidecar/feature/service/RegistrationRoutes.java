@@ -79,7 +79,7 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
         if (instance == null) {
             throw new ApiException(ProblemKind.NOT_RUNNING, "the service was deregistered concurrently");
         }
-        ApiResponse response = ApiResponse.json(200, InstanceDocument.of(instance));
+        ApiResponse response = ApiResponse.ok(InstanceDocument.of(instance));
         return before == null || place(before).equals(place(instance))
                 ? response
                 : response.withHeader("Murmur-Replaced", place(before));

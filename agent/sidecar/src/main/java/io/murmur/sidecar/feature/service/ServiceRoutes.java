@@ -120,9 +120,9 @@ public final class ServiceRoutes implements Feature {
             if (id == 0) {
                 throw ApiException.badRequest("agent must be an id of 16 hexadecimal digits");
             }
-            return ApiResponse.json(200, pages.servicesAt(id, after, limit, GatherRequest.of(request)));
+            return ApiResponse.ok(pages.servicesAt(id, after, limit, GatherRequest.of(request)));
         }
-        return ApiResponse.json(200, pages.services(after, limit, GatherRequest.of(request)));
+        return ApiResponse.ok(pages.services(after, limit, GatherRequest.of(request)));
     }
 
     private static Search search(ApiRequest request) throws ApiException {
@@ -138,11 +138,11 @@ public final class ServiceRoutes implements Feature {
         Search search = search(request);
         GatherRequest scope = GatherRequest.of(request);
         if (request.sent(LIMIT) == null && request.sent(AFTER) == null) {
-            return ApiResponse.json(200, InstancesDocument.of(name, services.lookUp(name, search, scope), search));
+            return ApiResponse.ok(InstancesDocument.of(name, services.lookUp(name, search, scope), search));
         }
         int limit = request.sent(LIMIT) == null ? PagedQuery.LIMIT_MAX : request.number(LIMIT);
         Search page = new Search(search.where(), search.includeUnhealthy(), false, limit);
-        return ApiResponse.json(200, pages.instances(name, page, InstanceKey.parse(request.sent(AFTER)), scope));
+        return ApiResponse.ok(pages.instances(name, page, InstanceKey.parse(request.sent(AFTER)), scope));
     }
 
     private ApiResponse watch(ApiRequest request) throws ApiException {
@@ -159,6 +159,6 @@ public final class ServiceRoutes implements Feature {
         for (String name : names.isEmpty() ? List.of(Services.AGENTS) : names) {
             all.addAll(targets.list(name, TagRoutes.where(request), GatherRequest.of(request)));
         }
-        return ApiResponse.json(200, all);
+        return ApiResponse.ok(all);
     }
 }

@@ -8,7 +8,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.host.node.Node;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -25,16 +24,10 @@ public record TagMatcher(Services services) implements Audience.Tags {
 
     /** Returns the live members of a zone whose tags meet all conditions. */
     public static List<Member> members(Roster roster, Zone zone, List<Where> conditions, LongFunction<Tags> tags) {
-        List<Member> found = new ArrayList<>();
         int depth = zone.depth();
-        roster.forEach(member -> {
-            if (member.status().live()
-                    && (depth == 0 || member.zone().shared(zone) == depth)
-                    && Where.all(conditions, tags.apply(member.id()).values())) {
-                found.add(member);
-            }
-        });
-        return found;
+        return roster.select(member -> member.status().live()
+                && (depth == 0 || member.zone().shared(zone) == depth)
+                && Where.all(conditions, tags.apply(member.id()).values()));
     }
 
     /** Returns an inbox that selects the events addressed to a newly started agent. */

@@ -112,6 +112,6 @@ public record TagRoutes(Registrations registrations, Entries entries) implements
     }
 
     private ApiResponse document() {
-        return ApiResponse.json(200, new TagsDocument(registrations.localTags().values()));
+        return ApiResponse.ok(new TagsDocument(registrations.localTags().values()));
     }
 }

@@ -70,14 +70,14 @@ public final class MemberRoutes implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/members", request -> ApiResponse.json(200, list(request)))
+                Route.get("/v1/members", request -> ApiResponse.ok(list(request)))
                         .readsStateIf(request -> request.sent(TagRoutes.WHERE) != null)
                         .summary("Lists the members of the swarm. Without `limit` and `after`, the first page includes"
                                 + " all of this agent's group, and the rest of it may be up to a minute old.")
                         .parameters(TagRoutes.WHERE, NAME, ID, STATUS, GROUP, WITHIN, LIMIT, AFTER, CACHE_CONTROL)
                         .responds(MembersDocument.class)
                         .problems(NOT_RUNNING),
-                Route.get("/v1/swarm", request -> ApiResponse.json(200, overview(request)))
+                Route.get("/v1/swarm", request -> ApiResponse.ok(overview(request)))
                         .summary(
                                 "Returns the size of the swarm, its dead members and lost groups, and what it waits for.")
                         .parameters(WITHIN, CACHE_CONTROL)
@@ -126,7 +126,7 @@ public final class MemberRoutes implements Feature {
     private ApiResponse forget(ApiRequest request) throws ApiException {
         String id = request.keyText();
         Member forgotten = new DeadMembers(node).forget(id, GatherRequest.of(request));
-        return ApiResponse.json(200, MemberDocument.of(forgotten, node.self().id()));
+        return ApiResponse.ok(MemberDocument.of(forgotten, node.self().id()));
     }
 
     private static MemberFilter filter(ApiRequest request) throws ApiException {

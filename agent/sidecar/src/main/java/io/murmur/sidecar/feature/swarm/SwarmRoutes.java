@@ -72,7 +72,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
 
     private static ApiResponse respond(ApiRequest request, GatherParameters.Total<CountDocument> count)
             throws ApiException {
-        return ApiResponse.json(200, GatherParameters.requireWhole(request, count, SwarmRoutes::whyPartial));
+        return ApiResponse.ok(GatherParameters.requireWhole(request, count, SwarmRoutes::whyPartial));
     }
 
     private static @Nullable String whyPartial(CountDocument count) {
@@ -87,20 +87,18 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
         return List.of(
                 Route.get(
                                 "/v1/network",
-                                request -> ApiResponse.json(
-                                        200,
-                                        new NetworkReport(node)
-                                                .document(AgentCalls.await(node.execute((agent, now) ->
-                                                        agent.paths(now).report())))))
+                                request -> ApiResponse.ok(new NetworkReport(node)
+                                        .document(AgentCalls.await(node.execute(
+                                                (agent, now) -> agent.paths(now).report())))))
                         .summary("Returns this agent's network observations and protocol settings.")
                         .responds(NetworkDocument.class),
-                Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))
+                Route.get("/v1/patterns", request -> ApiResponse.ok(PatternsDocument.of(node)))
                         .summary("Lists the patterns of collective behaviour in the swarm.")
                         .responds(PatternsDocument.class));
     }
 
     private static List<Route> unitRoutes(Units units) {
-        return List.of(Route.get("/v1/tree/{id}", request -> ApiResponse.json(200, units.describe(request.keyText())))
+        return List.of(Route.get("/v1/tree/{id}", request -> ApiResponse.ok(units.describe(request.keyText())))
                 .summary(
                         "Returns any group of the tree, or with `top` the highest, and its children. The answer may be up to a minute old.")
                 .responds(SubtreeDocument.class)
@@ -109,11 +107,11 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
 
     private List<Route> leaderRoutes(Trees trees) {
         return List.of(
-                Route.get("/v1/tree", request -> ApiResponse.json(200, trees.tree()))
+                Route.get("/v1/tree", request -> ApiResponse.ok(trees.tree()))
                         .summary("Returns this agent's group and the groups above it.")
                         .responds(TreeDocument.class)
                         .problems(FLAT),
-                Route.get("/v1/leader", request -> ApiResponse.json(200, trees.leader(isTop(request))))
+                Route.get("/v1/leader", request -> ApiResponse.ok(trees.leader(isTop(request))))
                         .summary("Returns the leader of this agent's group, or of the swarm.")
                         .parameters(LEVEL)
                         .responds(LeaderDocument.class)
@@ -138,7 +136,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
     }
 
     private static ApiResponse forgetGroup(Trees trees, ApiRequest request) throws ApiException {
-        return ApiResponse.json(200, trees.forget(request.keyText()));
+        return ApiResponse.ok(trees.forget(request.keyText()));
     }
 
     private ApiResponse watchLeader(Trees trees, boolean top) throws ApiException {

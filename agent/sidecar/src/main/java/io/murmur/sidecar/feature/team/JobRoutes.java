@@ -136,31 +136,29 @@ record JobRoutes(Node node, GatewayDirectory directory, TeamTokens tokens, OpenC
                             .filter(each -> each.usage() != null)
                             .forEach(each -> usage.put(each.team(), each.usage())));
         }
-        return ApiResponse.json(
-                200,
-                new JobsDocument(
-                        teams.values().stream()
-                                .map(each -> new TeamDocument(
-                                        each.team(),
-                                        each.tokens(),
-                                        each.jobs(),
-                                        each.quota(),
-                                        each.requests(),
-                                        each.refusals(),
-                                        usage.get(each.team())))
-                                .filter(each -> !team.isEmpty() || isInUse(each))
-                                .toList(),
-                        parts.stream()
-                                .flatMap(part -> part.jobs().stream())
-                                .sorted(IN_ORDER)
-                                .limit(limit)
-                                .toList(),
-                        directory.serving().stream()
-                                .map(GatewayDirectory.Listing::name)
-                                .filter(name -> !missing.contains(name))
-                                .sorted()
-                                .toList(),
-                        missing));
+        return ApiResponse.ok(new JobsDocument(
+                teams.values().stream()
+                        .map(each -> new TeamDocument(
+                                each.team(),
+                                each.tokens(),
+                                each.jobs(),
+                                each.quota(),
+                                each.requests(),
+                                each.refusals(),
+                                usage.get(each.team())))
+                        .filter(each -> !team.isEmpty() || isInUse(each))
+                        .toList(),
+                parts.stream()
+                        .flatMap(part -> part.jobs().stream())
+                        .sorted(IN_ORDER)
+                        .limit(limit)
+                        .toList(),
+                directory.serving().stream()
+                        .map(GatewayDirectory.Listing::name)
+                        .filter(name -> !missing.contains(name))
+                        .sorted()
+                        .toList(),
+                missing));
     }
 
     /** A team that was stopped and purged is not listed once its tombstones have aged. */
@@ -197,7 +195,7 @@ record JobRoutes(Node node, GatewayDirectory directory, TeamTokens tokens, OpenC
                             ProblemKind.PARTIAL,
                             "the job may be at a gateway that did not respond: " + String.join(", ", missing));
         }
-        return ApiResponse.json(200, new StoppedDocument(0, jobs, 0, false, missing));
+        return ApiResponse.ok(new StoppedDocument(0, jobs, 0, false, missing));
     }
 
     private int stop(String team, String job, List<Long> deleted, List<String> missing) {
@@ -251,7 +249,7 @@ record JobRoutes(Node node, GatewayDirectory directory, TeamTokens tokens, OpenC
                 }
             }
         }
-        return ApiResponse.json(200, new StoppedDocument(deleted.size(), jobs, purged, more, missing));
+        return ApiResponse.ok(new StoppedDocument(deleted.size(), jobs, purged, more, missing));
     }
 
     private boolean hasMadeRequests(String team) {

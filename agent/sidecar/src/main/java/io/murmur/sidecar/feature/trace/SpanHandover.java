@@ -23,7 +23,6 @@ import io.murmur.telemetry.trace.SpanSink;
 import io.murmur.telemetry.trace.TokenBucket;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -74,7 +73,7 @@ final class SpanHandover implements Workers.BuiltIn {
                                     from.u16(),
                                     in -> new Aged(in.text(32), SpanService.time(in), BufferedSpan.read(in)))));
             var _ = from.bytes(from.remaining()); // later releases may append fields
-            return from.isComplete() ? request : null;
+            return from.ifComplete(request);
         }
     }
 
@@ -102,12 +101,8 @@ final class SpanHandover implements Workers.BuiltIn {
     }
 
     private CompletableFuture<?> send(long erased, Contents latest) throws ApiException {
-        List<Member> lasting = new ArrayList<>();
-        node.view().roster().forEach(member -> {
-            if (member.status().live() && !member.ephemeral()) {
-                lasting.add(member);
-            }
-        });
+        List<Member> lasting =
+                node.view().roster().select(member -> member.status().live() && !member.ephemeral());
         // the keeper gets only what it could have fetched
         SpanReader keeper = new SpanReader(AccessRole.WRITE, false, !lasting.isEmpty());
         List<Aged> spans = latest.spans().stream()

@@ -103,7 +103,7 @@ final class SpanService implements Workers.BuiltIn {
             RecordReader from = new RecordReader(bytes);
             Response response = read(from, true);
             var _ = from.bytes(from.remaining()); // later releases may append fields
-            return from.isComplete() ? response : null;
+            return from.ifComplete(response);
         }
 
         private static Response read(RecordReader from, boolean withGuests) {

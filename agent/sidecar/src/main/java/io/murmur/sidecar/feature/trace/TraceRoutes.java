@@ -95,7 +95,7 @@ public final class TraceRoutes implements Feature {
                         .parameters(LIMIT)
                         .responds(RecentTracesDocument.class)
                         .problems(ProblemKind.NO_TRACES),
-                Route.get("/v1/traces/{trace}", request -> ApiResponse.json(200, Otlp.of(collect(request))))
+                Route.get("/v1/traces/{trace}", request -> ApiResponse.ok(Otlp.of(collect(request))))
                         .summary(
                                 "Collects a recent trace from the swarm, as OTLP JSON. A field `gaps` says what it lacks.")
                         .parameters(SETTLE, WITHIN)
@@ -113,13 +113,10 @@ public final class TraceRoutes implements Feature {
         requireBuffer();
         SpanBuffer buffer = Objects.requireNonNull(recent.current());
         SpanReader reader = new SpanReader(request.caller().generalRole(), true, true);
-        return ApiResponse.json(
-                200,
-                new RecentTracesDocument(buffer.traces(_ -> true).reversed().entrySet().stream()
-                        .limit(limit)
-                        .map(trace -> SpanLabels.describe(
-                                trace.getKey(), service.redact(trace.getValue(), reader), this::name))
-                        .toList()));
+        return ApiResponse.ok(new RecentTracesDocument(buffer.traces(_ -> true).reversed().entrySet().stream()
+                .limit(limit)
+                .map(trace -> SpanLabels.describe(trace.getKey(), service.redact(trace.getValue(), reader), this::name))
+                .toList()));
     }
 
     private String name(String agent) {
@@ -135,7 +132,7 @@ public final class TraceRoutes implements Feature {
 
     private ApiResponse waterfall(ApiRequest request) throws ApiException {
         int rows = request.number(ROWS);
-        return ApiResponse.json(200, Waterfall.of(collect(request), rows));
+        return ApiResponse.ok(Waterfall.of(collect(request), rows));
     }
 
     private Trace collect(ApiRequest request) throws ApiException {

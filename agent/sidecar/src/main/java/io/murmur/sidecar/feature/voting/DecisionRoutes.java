@@ -57,7 +57,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
 
     private List<Route> questionRoutes() {
         return List.of(
-                Route.get("/v1/questions", request -> ApiResponse.json(200, questions.list()))
+                Route.get("/v1/questions", request -> ApiResponse.ok(questions.list()))
                         .readsState()
                         .summary("Lists the open questions, recent results, and the voters.")
                         .responds(QuestionsDocument.class)
@@ -71,16 +71,13 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .problems(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
                 Route.get(
                                 "/v1/questions/{question}",
-                                request -> ApiResponse.json(
-                                        200, questions.read(request.keyText(), request.duration(WAIT))))
+                                request -> ApiResponse.ok(questions.read(request.keyText(), request.duration(WAIT))))
                         .readsState()
                         .summary("Shows a question, and its result if it has one.")
                         .parameters(WAIT)
                         .responds(QuestionDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
-                Route.delete(
-                                "/v1/questions/{question}",
-                                request -> ApiResponse.json(200, questions.cancel(request.keyText())))
+                Route.delete("/v1/questions/{question}", request -> ApiResponse.ok(questions.cancel(request.keyText())))
                         .readsState()
                         .summary("Cancels a question that this agent asked. The voters must agree on the cancellation.")
                         .responds(QuestionDocument.class)
@@ -88,7 +85,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
                 Route.put(
                                 "/v1/questions/{question}/answer",
-                                request -> ApiResponse.json(200, questions.answer(request.keyText(), request.body())))
+                                request -> ApiResponse.ok(questions.answer(request.keyText(), request.body())))
                         .readsState()
                         .summary("Answers a question on behalf of this agent. The answer is final.")
                         .requestBody(AnswerDocument.class)
@@ -97,7 +94,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .problems(NOT_SAVED, IDENTITY, NOT_RUNNING),
                 Route.get(
                                 "/v1/decisions/{question}/certificate",
-                                request -> ApiResponse.json(200, questions.certificate(request.keyText())))
+                                request -> ApiResponse.ok(questions.certificate(request.keyText())))
                         .readsState()
                         .summary("Returns the certificate with which a third party can verify a result.")
                         .responds(CertificateDocument.class)
@@ -120,7 +117,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
 
     private List<Route> voterRoutes() {
         return List.of(
-                Route.get("/v1/voters", request -> ApiResponse.json(200, voters.list()))
+                Route.get("/v1/voters", request -> ApiResponse.ok(voters.list()))
                         .readsState()
                         .summary("Lists the voters, and the history of their standing.")
                         .responds(VotersDocument.class)
@@ -133,19 +130,17 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                                 "The voters, their rule, weights, scores or reachability changed. The first event is the current state.",
                                 VotersDocument.class))
                         .problems(NO_AUTHORITY, WATCHERS),
-                Route.get(
-                                "/v1/voters/{voter}/evidence",
-                                request -> ApiResponse.json(200, voters.evidence(request.keyText())))
+                Route.get("/v1/voters/{voter}/evidence", request -> ApiResponse.ok(voters.evidence(request.keyText())))
                         .readsState()
                         .summary("Returns the proof that a voter, given by name or id, signed conflicting messages.")
                         .responds(EvidenceDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
-                Route.get("/v1/epoch", request -> ApiResponse.json(200, voters.trail()))
+                Route.get("/v1/epoch", request -> ApiResponse.ok(voters.trail()))
                         .readsState()
                         .summary("Returns the proof of the current voter set, for the authority.")
                         .responds(TrailDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
-                Route.post("/v1/epoch", request -> ApiResponse.json(200, voters.found(request.body())))
+                Route.post("/v1/epoch", request -> ApiResponse.ok(voters.found(request)))
                         .readsState()
                         .role(AccessRole.ADMIN)
                         .summary("Publishes a voter set. The body is the file that `murmur ca found` writes.")
@@ -156,14 +151,14 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
     }
 
     private List<Route> supportRoutes() {
-        return List.of(Route.post(
-                        "/v1/epoch/support", request -> ApiResponse.json(200, support.collect(request.duration(WAIT))))
-                .readsState()
-                .role(AccessRole.ADMIN)
-                .summary("Collects the voters' signed support for weight factors, for the authority.")
-                .parameters(WAIT)
-                .responds(SupportDocument.class)
-                .writesEntries()
-                .problems(NO_AUTHORITY, NOT_RUNNING));
+        return List.of(
+                Route.post("/v1/epoch/support", request -> ApiResponse.ok(support.collect(request.duration(WAIT))))
+                        .readsState()
+                        .role(AccessRole.ADMIN)
+                        .summary("Collects the voters' signed support for weight factors, for the authority.")
+                        .parameters(WAIT)
+                        .responds(SupportDocument.class)
+                        .writesEntries()
+                        .problems(NO_AUTHORITY, NOT_RUNNING));
     }
 }

@@ -30,7 +30,6 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.authority.SwarmFile;
-import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.authority.VoterKey;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -38,7 +37,6 @@ import io.murmur.voting.agreement.Block;
 import io.murmur.voting.countersign.Attestation;
 import io.murmur.voting.countersign.Collected;
 import io.murmur.voting.proof.DecisionProof;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -73,11 +71,11 @@ public final class PostQuantumRoutes implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/post-quantum/key", request -> ApiResponse.json(200, key()))
+                Route.get("/v1/post-quantum/key", request -> ApiResponse.ok(key()))
                         .summary("Returns this agent's post-quantum public key, for the authority.")
                         .responds(VoterKeyDocument.class)
                         .problems(NO_AUTHORITY),
-                Route.post("/v1/post-quantum/attestation", request -> ApiResponse.json(200, publish(request)))
+                Route.post("/v1/post-quantum/attestation", request -> ApiResponse.ok(publish(request)))
                         .readsState()
                         .role(AccessRole.ADMIN)
                         .summary(
@@ -88,7 +86,7 @@ public final class PostQuantumRoutes implements Feature {
                         .problems(NO_AUTHORITY, FORGED),
                 Route.get(
                                 "/v1/decisions/{question}/post-quantum-certificate",
-                                request -> ApiResponse.json(200, certificate(request)))
+                                request -> ApiResponse.ok(certificate(request)))
                         .readsState()
                         .summary(
                                 "Collects the voters' countersignatures of a result, and returns its certificate with them.")
@@ -121,7 +119,7 @@ public final class PostQuantumRoutes implements Feature {
 
     private AttestationDocument publish(ApiRequest request) throws ApiException {
         needs.requireAuthority();
-        Attestation attestation = attestation(request.body());
+        Attestation attestation = request.bodyWrittenBy("murmur ca attest", SwarmFile.ATTESTATION::parse);
         VotingPreconditions.requireSigned(
                 voting.authorities().all(),
                 authority -> attestation.isSignedBy(authority, new VoteSignatures(), new Hasher()));
@@ -134,14 +132,6 @@ public final class PostQuantumRoutes implements Feature {
         var _ = entries.put(key, value, Scope.SWARM, Condition.NONE);
         List<Hash> keys = attestation.fingerprints();
         return new AttestationDocument(keys.size(), keys.size() - Collections.frequency(keys, Hash.ZERO));
-    }
-
-    private static Attestation attestation(byte[] body) throws ApiException {
-        try {
-            return SwarmFile.ATTESTATION.parse(new String(body, StandardCharsets.UTF_8));
-        } catch (SwarmFileException e) {
-            throw ApiException.badRequest("the body must be a file written by `murmur ca attest`: " + e.getMessage());
-        }
     }
 
     private DecisionProof proof(ApiRequest request) throws ApiException {

@@ -7,6 +7,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.LatestValueStream;
 import io.murmur.sidecar.api.http.PolledWatches;
@@ -20,7 +21,6 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.trust.authority.SwarmFile;
-import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.chain.DecisionView;
@@ -30,7 +30,6 @@ import io.murmur.voting.proof.EpochTrail;
 import io.murmur.voting.proof.EquivocationProof;
 import io.murmur.voting.proof.Evidence;
 import io.murmur.voting.proof.StartedEpoch;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
 /** Handles the requests that read and publish the voter set. */
@@ -103,9 +102,9 @@ final class VoterRequests {
     }
 
     /** Publishes the first voter set, a replacement or a checkpoint. */
-    EpochDocument found(byte[] body) throws ApiException {
+    EpochDocument found(ApiRequest request) throws ApiException {
         needs.requireAuthority();
-        SignedEpoch founding = founding(body);
+        SignedEpoch founding = request.bodyWrittenBy("murmur ca found", SwarmFile.FOUNDING::parse);
         VotingPreconditions.requireSigned(
                 voting.authorities().all(),
                 authority -> founding.isSignedBy(authority, new VoteSignatures(), new Hasher()));
@@ -137,13 +136,5 @@ final class VoterRequests {
                         == node.self().id())
                 .findFirst()
                 .orElse(-1);
-    }
-
-    private static SignedEpoch founding(byte[] body) throws ApiException {
-        try {
-            return SwarmFile.FOUNDING.parse(new String(body, StandardCharsets.UTF_8));
-        } catch (SwarmFileException e) {
-            throw ApiException.badRequest("the body must be a file written by `murmur ca found`: " + e.getMessage());
-        }
     }
 }

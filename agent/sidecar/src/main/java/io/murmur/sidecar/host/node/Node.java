@@ -109,19 +109,6 @@ public final class Node implements AutoCloseable {
         this.handedOver = observers.handedOver();
     }
 
-    /** Starts an agent that runs only the basic protocols. */
-    public static Node start(
-            Config config,
-            Keyring keyring,
-            Store store,
-            EventLoop loop,
-            List<Observer> observers,
-            Troubles troubles,
-            Admission admission)
-            throws InterruptedException {
-        return start(config, keyring, store, loop, observers, troubles, admission, Protocols.BASIC, Traces.NONE);
-    }
-
     /**
      * Starts an agent. On return, its socket is bound and it is contacting its seeds.
      *
@@ -461,11 +448,6 @@ public final class Node implements AutoCloseable {
     /** Forgets a lost group throughout the swarm. Completes with false if it is not lost. */
     public CompletableFuture<Boolean> forgetGroup(long group) {
         return execute((agent, now) -> agent.extension() instanceof Hierarchy tree && tree.forgetGroup(now, group));
-    }
-
-    /** Leaves the swarm, and hands over only during the leave period. */
-    public CompletableFuture<HandedOver> leave() {
-        return leave(0);
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.murmur.sidecar.os.process;
 
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Creates the threads of an agent's blocking work. They are virtual, unless the JVM is an application's: virtual threads
@@ -26,5 +28,15 @@ public final class TaskThreads {
     /** Runs a task on a new thread. */
     public static void start(Runnable task) {
         named("murmur-task").newThread(task).start();
+    }
+
+    /** Shuts an executor down, and waits a limited time for its tasks. An interrupt ends the wait, and stays set. */
+    public static void shutDown(ExecutorService executor, long seconds) {
+        executor.shutdown();
+        try {
+            var _ = executor.awaitTermination(seconds, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

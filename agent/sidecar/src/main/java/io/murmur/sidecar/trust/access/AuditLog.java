@@ -3,6 +3,7 @@ package io.murmur.sidecar.trust.access;
 import io.murmur.disk.DurableFiles;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.os.process.TaskThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,7 +18,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -129,11 +129,6 @@ public final class AuditLog implements AutoCloseable {
     /** Writes the queued lines, waiting up to two seconds for the disk. */
     @Override
     public void close() {
-        writer.shutdown();
-        try {
-            var _ = writer.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        TaskThreads.shutDown(writer, CLOSE_TIMEOUT_SECONDS);
     }
 }

@@ -83,11 +83,10 @@ public record AuthorityPlan(List<Bytes> before, List<Bytes> after, Bytes signatu
 
     /** Decodes a plan; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable AuthorityPlan read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         AuthorityPlan plan = new AuthorityPlan(keys(from), keys(from), from.bytes(SignatureCheck.SIGNATURE_BYTES));
         from.check(!plan.before.equals(plan.after) && !Collections.disjoint(plan.before, plan.after));
-        return from.isComplete() ? plan : null;
+        return from.ifComplete(plan);
     }
 
     private static List<Bytes> keys(RecordReader from) {

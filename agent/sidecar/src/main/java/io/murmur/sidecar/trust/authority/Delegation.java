@@ -66,8 +66,7 @@ public record Delegation(Bytes issuer, String principal, long untilMillis, long 
     /** Decodes a delegation; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable Delegation read(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
-        Delegation delegation = read(from);
-        return from.isComplete() ? delegation : null;
+        return from.ifComplete(read(from));
     }
 
     static Delegation read(RecordReader from) {

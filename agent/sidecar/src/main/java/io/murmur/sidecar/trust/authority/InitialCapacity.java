@@ -34,8 +34,7 @@ public record InitialCapacity(long entryBytes) {
     }
 
     static @Nullable InitialCapacity read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         long entryBytes = from.u64();
         return from.isComplete() && (entryBytes == 0 || Capacity.isValid(entryBytes, 0))
                 ? new InitialCapacity(entryBytes)

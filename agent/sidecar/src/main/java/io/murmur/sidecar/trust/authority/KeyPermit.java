@@ -48,9 +48,7 @@ public record KeyPermit(long agent, long fromMillis, long untilMillis, Bytes sig
 
     /** Decodes a permit; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable KeyPermit read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
-        KeyPermit permit = new KeyPermit(from.u64(), from.u64(), from.u64(), from.bytes(SIGNATURE_BYTES));
-        return from.isComplete() ? permit : null;
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
+        return from.ifComplete(new KeyPermit(from.u64(), from.u64(), from.u64(), from.bytes(SIGNATURE_BYTES)));
     }
 }

@@ -24,10 +24,6 @@ public final class PassportFile {
     private String error = "";
     private boolean authentic;
 
-    public PassportFile(Path path, Authorities authorities) {
-        this(path, authorities, null);
-    }
-
     /** Uses the thread-safe {@code memory} instead of the disk, unless that is null. */
     public PassportFile(Path path, Authorities authorities, @Nullable Map<Path, Credential> memory) {
         this.path = path;

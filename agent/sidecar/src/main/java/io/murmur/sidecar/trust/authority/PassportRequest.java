@@ -61,12 +61,10 @@ public record PassportRequest(Bytes key, String name, Bytes signature) implement
 
     /** Decodes a request without checking its signature. Returns null if the bytes are malformed. */
     static @Nullable PassportRequest read(Bytes bytes, Hasher hasher) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
-        PassportRequest request = new PassportRequest(
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
+        return from.ifComplete(new PassportRequest(
                 from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 from.text(Member.NAME_BYTES_MAX),
-                from.bytes(SIGNATURE_BYTES));
-        return from.isComplete() ? request : null;
+                from.bytes(SIGNATURE_BYTES)));
     }
 }

@@ -65,14 +65,12 @@ public record RollRequest(Bytes key, String name, Bytes censusKey, Bytes possess
 
     /** Decodes a request without verifying it. Returns null if the bytes are malformed. */
     static @Nullable RollRequest read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
-        RollRequest request = new RollRequest(
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
+        return from.ifComplete(new RollRequest(
                 from.bytes(OwnerKey.PUBLIC_BYTES),
                 from.text(Member.NAME_BYTES_MAX),
                 from.bytes(BlsPublicKey.BYTES),
                 from.bytes(Bls.SIGNATURE_BYTES),
-                from.bytes(SignatureCheck.SIGNATURE_BYTES));
-        return from.isComplete() ? request : null;
+                from.bytes(SignatureCheck.SIGNATURE_BYTES)));
     }
 }

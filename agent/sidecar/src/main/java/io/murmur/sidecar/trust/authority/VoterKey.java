@@ -58,14 +58,12 @@ public record VoterKey(Bytes key, String name, Bytes postQuantumKey, Bytes signa
 
     /** Decodes it without checking the signatures. Returns null if the bytes are malformed. */
     static @Nullable VoterKey read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
-        VoterKey read = new VoterKey(
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
+        return from.ifComplete(new VoterKey(
                 from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 from.text(Member.NAME_BYTES_MAX),
                 from.bytes(Countersignature.KEY_BYTES),
                 from.bytes(SignatureCheck.SIGNATURE_BYTES),
-                from.bytes(Countersignature.SIGNATURE_BYTES));
-        return from.isComplete() ? read : null;
+                from.bytes(Countersignature.SIGNATURE_BYTES)));
     }
 }

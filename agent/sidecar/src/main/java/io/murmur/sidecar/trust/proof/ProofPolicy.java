@@ -53,17 +53,6 @@ public record ProofPolicy(
             long signedMillis,
             String root) {}
 
-    /** Creates a policy that checks no revocations. */
-    public ProofPolicy(
-            List<Bytes> authorities,
-            List<Writer> identities,
-            @Nullable Hash root,
-            int signers,
-            @Nullable Duration maxAge,
-            @Nullable String swarm) {
-        this(authorities, identities, root, signers, maxAge, swarm, List.of());
-    }
-
     public ProofPolicy {
         if (authorities.isEmpty()
                 && identities.isEmpty()

@@ -6,7 +6,6 @@ import io.murmur.protocol.merkle.Proof;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +50,6 @@ public final class ProofCheck {
                         : new Finding(false, "NOT PROVED: the proof shows that the key is absent");
             case Proof.Verdict.Present(Hash content) -> present(scope, key, content, entryBytes, hasher);
         };
-    }
-
-    /** Verifies the same claim for a UTF-8 key. */
-    public static Finding check(Scope scope, String key, String proof, @Nullable String entry, Hash root) {
-        return check(scope, key.getBytes(StandardCharsets.UTF_8), proof, entry, root);
     }
 
     /** Decodes an entry. Returns null unless the bytes are exactly one. */

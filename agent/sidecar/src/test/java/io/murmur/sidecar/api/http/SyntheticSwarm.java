@@ -193,7 +193,8 @@ final class SyntheticSwarm implements AutoCloseable {
             byte[] value = Long.toString(random.nextLong()).getBytes(StandardCharsets.UTF_8);
             Origin origin = new Origin(Version.of(System.currentTimeMillis(), 0), member.id(), Scope.SWARM);
             long delay = TimeUnit.MILLISECONDS.toNanos(5 + random.nextInt(90));
-            feed.event(new Event.EntryApplied(Entry.put(origin, key, value, hasher), member.id(), 1, delay));
+            feed.event(
+                    new Event.EntryApplied(Entry.put(origin, key, value, hasher), member.id(), 1, delay, null, false));
         }
         feed.viewPublished();
     }

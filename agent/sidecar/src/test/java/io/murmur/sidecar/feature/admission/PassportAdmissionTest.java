@@ -72,7 +72,7 @@ class PassportAdmissionTest {
 
     private PassportAdmission start(String admission) throws IOException {
         SwarmFile.AUTHORITY.replace(folder.resolve("authority.pub"), authorityKey.publicKey());
-        return new PassportAdmission(security(admission), store, troubles, clock);
+        return new PassportAdmission(security(admission), store, null, troubles, clock);
     }
 
     private Config.Security security(String admission) {

@@ -189,7 +189,7 @@ final class AdmissionWorld implements AutoCloseable {
         SwarmFile.CREDENTIAL.replace(file, Objects.requireNonNull(agent.passport));
         at.issuing().keys = at.ring();
         KeyRequests requests = new KeyRequests(agent.keys, at.issuing());
-        PassportFile passport = new PassportFile(file, world.trust.authorities());
+        PassportFile passport = new PassportFile(file, world.trust.authorities(), null);
         requests.run(
                 new Applicant(agent.key, agent.name, passport, world.trust, new Troubles(), requests, new Random(1)));
     }

@@ -60,9 +60,15 @@ abstract class ApplicantFixture {
         clock = () -> world.clock.instant().plus(skew);
         trust = new Trust(world.trust.authorities(), world.trust.revoked(), world.trust.signatures(), clock);
         applicant = new Applicant(
-                key, "ada", new PassportFile(file, trust.authorities()), trust, troubles, new Network(), new Random(1));
+                key,
+                "ada",
+                new PassportFile(file, trust.authorities(), null),
+                trust,
+                troubles,
+                new Network(),
+                new Random(1));
         own = new OwnPassport(
-                new PassportFile(file, trust.authorities()),
+                new PassportFile(file, trust.authorities(), null),
                 trust.authorities(),
                 key.publicKey(),
                 true,
@@ -72,9 +78,15 @@ abstract class ApplicantFixture {
 
     void restart() {
         applicant = new Applicant(
-                key, "ada", new PassportFile(file, trust.authorities()), trust, troubles, new Network(), new Random(1));
+                key,
+                "ada",
+                new PassportFile(file, trust.authorities(), null),
+                trust,
+                troubles,
+                new Network(),
+                new Random(1));
         own = new OwnPassport(
-                new PassportFile(file, trust.authorities()),
+                new PassportFile(file, trust.authorities(), null),
                 trust.authorities(),
                 key.publicKey(),
                 invited,

@@ -103,7 +103,13 @@ class ApplicantTest extends ApplicantFixture {
     void anAgentWithTheWrongAuthorityKeyTakesNoUseOfTheToken() {
         Trust other = new TestIssuer.World().trust;
         Applicant mistaken = new Applicant(
-                key, "ada", new PassportFile(file, other.authorities()), other, troubles, new Network(), new Random(1));
+                key,
+                "ada",
+                new PassportFile(file, other.authorities(), null),
+                other,
+                troubles,
+                new Network(),
+                new Random(1));
         mistaken.tick();
         mistaken.receive(inFlight.remove());
 

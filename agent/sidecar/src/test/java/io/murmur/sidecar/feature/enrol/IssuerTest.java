@@ -145,7 +145,9 @@ class IssuerTest {
     @Test
     void theStoreIsBoundedAndExpiredTokensMakeRoom() throws IOException {
         issuer.invite(JoinTokens.USES_MAX);
-        assertNull(issuer.tokens.add(newKey().publicKey(), Long.MAX_VALUE, 1, world.clock.millis()));
+        assertNull(issuer.tokens.add(
+                new TokenTerms(newKey().publicKey(), issuer.tokens.authorityId(), Long.MAX_VALUE, 1, false),
+                world.clock.millis()));
         world.advanceDays(1);
         JoinToken next = issuer.invite(1);
         issuer.restart();

@@ -55,7 +55,8 @@ class JoinTokensTest {
     }
 
     private long invite(JoinTokens issuer, long untilMillis, int uses) throws IOException {
-        return Objects.requireNonNull(issuer.add(newKey().publicKey(), untilMillis, uses, now))
+        return Objects.requireNonNull(issuer.add(
+                        new TokenTerms(newKey().publicKey(), issuer.authorityId(), untilMillis, uses, false), now))
                 .id();
     }
 
@@ -290,7 +291,8 @@ class JoinTokensTest {
                 .map(terms -> new TokenReport(2, TokenRecord.of(terms).deleted(now), List.of()))
                 .toList();
         one.merge(flood, revoked::contains, now);
-        assertNull(one.add(newKey().publicKey(), TokenTerms.NEVER, 1, now + 500 * DAY));
+        assertNull(one.add(
+                new TokenTerms(newKey().publicKey(), one.authorityId(), TokenTerms.NEVER, 1, false), now + 500 * DAY));
 
         revoked.add(2L);
         invite(one, TokenTerms.NEVER, 1);

@@ -87,7 +87,7 @@ final class TestIssuer {
         Path own = folder.resolve(Encodings.hex(key.id()));
         tokenDirectory = own.resolve("join-tokens");
         delegationFile = own.resolve("issuer.delegation");
-        delegation = new OwnDelegation(delegationFile, key.publicKey(), world.trust, troubles);
+        delegation = new OwnDelegation(List.of(delegationFile), true, key.publicKey(), world.trust, troubles);
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
         issuer = new Issuer(
                 key,
@@ -134,8 +134,14 @@ final class TestIssuer {
     JoinToken invite(int uses) throws IOException {
         JoinToken token = new JoinToken(newKey(), new HostPort("127.0.0.1", 1));
         long now = world.clock.millis();
-        assertNotNull(
-                tokens.add(token.key().publicKey(), now + Duration.ofDays(1).toMillis(), uses, now));
+        assertNotNull(tokens.add(
+                new TokenTerms(
+                        token.key().publicKey(),
+                        tokens.authorityId(),
+                        now + Duration.ofDays(1).toMillis(),
+                        uses,
+                        false),
+                now));
         return token;
     }
 

@@ -42,7 +42,11 @@ class LedgerPortIT {
                 {security: {envelopeMin: 3, admission: passport, authority: '%s', passport: '%s'},
                  store: {dataDir: '%s'}}""".formatted(trusted, folder.resolve("passport"), folder);
         PassportAdmission admission = new PassportAdmission(
-                TestSwarm.parse(settings).security(), new EphemeralStore(0), new Troubles(), InstantSource.system());
+                TestSwarm.parse(settings).security(),
+                new EphemeralStore(0),
+                null,
+                new Troubles(),
+                InstantSource.system());
         long now = System.currentTimeMillis();
         Credential lasting = Credential.issue(issuer, delegation, peer.publicKey(), "server", List.of(), now);
         Credential job = Credential.issueEphemeral(issuer, delegation, peer.publicKey(), "job", 1, now);

@@ -62,7 +62,16 @@ class DurabilityTest {
         Store store = config.store().dataDir().isEmpty()
                 ? new EphemeralStore(1 << 20)
                 : FaultyDisk.store(directory, troubles);
-        Node node = Node.start(config, keyring, store, loops.next(), List.of(), troubles, Admission.OPEN);
+        Node node = Node.start(
+                config,
+                keyring,
+                store,
+                loops.next(),
+                List.of(),
+                troubles,
+                Admission.OPEN,
+                Protocols.BASIC,
+                Traces.NONE);
         nodes.add(node);
         Eventually.until(() -> node.view().synchronised());
         return node;

@@ -101,7 +101,7 @@ public final class LyingAgent {
         Contact self = new Contact(node.self().id(), node.self().address());
         if (random.nextBoolean()) {
             Descriptor invented = new Descriptor(random.nextLong() | 1, 0, 1, 1, List.of(self));
-            return TreeCodec.wrap(new TreeMessage.Merge(group, term, invented));
+            return TreeCodec.wrap(new TreeMessage.Merge(group, term, invented, null));
         }
         long claimed = random.nextBoolean() ? term + 1 : ElectionMessage.TERM_MAX;
         return new Message.Extension(Bytes.of(ElectionWriter.write(new ElectionMessage.Heartbeat(

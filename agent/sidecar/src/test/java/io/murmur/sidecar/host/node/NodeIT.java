@@ -72,7 +72,7 @@ class NodeIT {
             Node left = swarm.nodes().get(2);
             Node observer = swarm.nodes().get(3);
             killed.kill();
-            left.leave().join();
+            left.leave(0).join();
             left.close();
             Eventually.until(() -> swarm.hasStatus(observer, killed.self().id(), Status.DEAD));
             Eventually.until(() -> swarm.hasStatus(observer, left.self().id(), Status.LEFT));

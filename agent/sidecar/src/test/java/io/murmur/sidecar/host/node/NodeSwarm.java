@@ -77,7 +77,15 @@ public final class NodeSwarm implements AutoCloseable {
                 .with(transport)
                 .with(TestSwarm.parse("api: {writeWait: 30s}").api());
         Node node = Node.start(
-                config, keyring, store, loops.next(), List.of(new OpeningCounter()), new Troubles(), Admission.OPEN);
+                config,
+                keyring,
+                store,
+                loops.next(),
+                List.of(new OpeningCounter()),
+                new Troubles(),
+                Admission.OPEN,
+                Protocols.BASIC,
+                Traces.NONE);
         nodes.add(node);
         return node;
     }

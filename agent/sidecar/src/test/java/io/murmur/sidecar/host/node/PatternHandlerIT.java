@@ -50,7 +50,7 @@ class PatternHandlerIT extends InBothTopologies {
         Origin origin = new Origin(Version.of(System.currentTimeMillis(), 0), agent, Scope.SWARM);
         Entry entry = Entry.put(origin, key, Integer.toString(number).getBytes(UTF_8), new Hasher());
         // An entry with this much delay does not count towards the lock-step pattern.
-        Event event = new Event.EntryApplied(entry, agent, 1, Long.MAX_VALUE);
+        Event event = new Event.EntryApplied(entry, agent, 1, Long.MAX_VALUE, null, false);
         node.execute((_, _) -> {
                     node.patterns().event(event);
                     return event;

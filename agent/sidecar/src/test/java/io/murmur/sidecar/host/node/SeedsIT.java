@@ -37,7 +37,7 @@ class SeedsIT {
             swarm.awaitComplete();
             store.save();
 
-            other.leave().join();
+            other.leave(0).join();
             Eventually.until(() -> swarm.hasStatus(last, other.self().id(), Status.LEFT));
             store.save();
         }

@@ -50,7 +50,7 @@ class PublishedIndexTest {
     }
 
     private void receive(Entry entry) {
-        index.event(new Event.EntryApplied(entry, entry.owner(), 1, 0));
+        index.event(new Event.EntryApplied(entry, entry.owner(), 1, 0, null, false));
     }
 
     private List<String> values() {

@@ -31,7 +31,7 @@ class StopTogetherIT {
             others.forEach(agent ->
                     CommandRun.at(agent, "put", "saved", "with the peers").expect(0));
             swarm.stop(seed);
-            others.stream().map(agent -> agent.node().leave()).toList().forEach(CompletableFuture::join);
+            others.stream().map(agent -> agent.node().leave(0)).toList().forEach(CompletableFuture::join);
             others.forEach(swarm::stop);
 
             List<Sidecar> returned =

@@ -39,7 +39,7 @@ class OwnPassportTest {
 
     private Path file = Path.of("");
     private OwnPassport own = new OwnPassport(
-            new PassportFile(file, Authorities.of(authority.publicKey())),
+            new PassportFile(file, Authorities.of(authority.publicKey()), null),
             Authorities.of(authority.publicKey()),
             self.publicKey(),
             false,
@@ -50,7 +50,7 @@ class OwnPassportTest {
     void createTracker() {
         file = folder.resolve("ada.passport");
         own = new OwnPassport(
-                new PassportFile(file, Authorities.of(authority.publicKey())),
+                new PassportFile(file, Authorities.of(authority.publicKey()), null),
                 Authorities.of(authority.publicKey()),
                 self.publicKey(),
                 false,

@@ -164,7 +164,7 @@ class ProofVectorsTest {
         expect("no passport", proof(BALANCE, statement(BALANCE, 2, Bytes.NONE, MILLIS)), "2 of 3");
         expect("a time in the future", proof(BALANCE, statement(BALANCE, 2, passport, MILLIS + 61_001)), "ahead");
         expect("an old signature", proof(BALANCE, statement(BALANCE, 2, passport, MILLIS - 3_599_001)), "too long ago");
-        ProofPolicy anyAge = new ProofPolicy(policy(3).authorities(), List.of(), null, 3, null, null);
+        ProofPolicy anyAge = new ProofPolicy(policy(3).authorities(), List.of(), null, 3, null, null, List.of());
         expect(
                 "an expired passport",
                 proof(BALANCE, statement(BALANCE, 2, passport, MILLIS + DAY)).text(),
@@ -179,16 +179,20 @@ class ProofVectorsTest {
         expect(
                 "a trusted identity",
                 file,
-                new ProofPolicy(List.of(), two, null, 1, null, SWARM),
+                new ProofPolicy(List.of(), two, null, 1, null, SWARM, List.of()),
                 "present 100, 1 signers");
         expect(
                 "an authority and identities",
                 file,
-                new ProofPolicy(policy(2).authorities(), two, null, 2, null, null),
+                new ProofPolicy(policy(2).authorities(), two, null, 2, null, null, List.of()),
                 "1 of 2");
-        expect("an unexpected swarm", file, new ProofPolicy(List.of(), two, null, 1, null, "other"), "another swarm");
+        expect(
+                "an unexpected swarm",
+                file,
+                new ProofPolicy(List.of(), two, null, 1, null, "other", List.of()),
+                "another swarm");
         ProofPolicy root =
-                new ProofPolicy(List.of(), List.of(), statement(BALANCE, 1).root(), 1, null, null);
+                new ProofPolicy(List.of(), List.of(), statement(BALANCE, 1).root(), 1, null, null, List.of());
         expect("a trusted root", file, root, "present 100, 0 signers");
         expect("a root does not cover expiry", proof(expired()).text(), root, "present 100, 0 signers");
         expect("another root", proof(FALSE).text(), root, "another root");

@@ -112,6 +112,7 @@ final class SampleProofs {
 
     /** Requires passports, and signatures from the last hour. */
     static ProofPolicy policy(int signers) {
-        return new ProofPolicy(List.of(AUTHORITY.publicKey()), List.of(), null, signers, Duration.ofHours(1), null);
+        return new ProofPolicy(
+                List.of(AUTHORITY.publicKey()), List.of(), null, signers, Duration.ofHours(1), null, List.of());
     }
 }

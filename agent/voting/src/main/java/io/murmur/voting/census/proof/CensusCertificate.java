@@ -77,13 +77,12 @@ public record CensusCertificate(CensusQuestion question, int choice, Bytes bitma
 
     /** Decodes a certificate; null if the bytes are malformed. Does not verify it. */
     public static @Nullable CensusCertificate read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
+        RecordReader from = RecordReader.ofFormat(FORMAT, bytes);
         CensusQuestion question = CensusQuestion.read(from);
         CensusCertificate read = new CensusCertificate(
                 question, from.u8(), from.bytes(bitmapBytes(question)), from.bytes(AggregateScheme.SUM_BYTES));
         from.check(question.hasChoice(read.choice)
                 && read.places().length() <= question.roll().size());
-        return from.isComplete() ? read : null;
+        return from.ifComplete(read);
     }
 }

@@ -50,9 +50,8 @@ public record PublishedTotal(Definition definition, long gatheredMillis, Coverag
     private static @Nullable PublishedTotal decode(Definition definition, Bytes value) {
         RecordReader from = new RecordReader(value);
         from.check(from.u8() == FORMAT && from.sized(value.length()).equals(definition.value()));
-        PublishedTotal found =
-                new PublishedTotal(definition, from.u64(), Coverage.read(from), Total.read(definition, from));
-        return from.isComplete() ? found : null;
+        return from.ifComplete(
+                new PublishedTotal(definition, from.u64(), Coverage.read(from), Total.read(definition, from)));
     }
 
     Bytes encode() {

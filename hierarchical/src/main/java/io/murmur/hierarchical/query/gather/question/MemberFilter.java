@@ -6,7 +6,6 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
@@ -71,14 +70,8 @@ public record MemberFilter(Zone zone, List<Where> where, String name, List<Long>
 
     /** Returns the selected members of a group. */
     public List<Member> select(GroupState group) {
-        List<Member> selected = new ArrayList<>();
         LongFunction<Map<String, String>> tags = id -> group.facts().get(id).tags();
-        group.roster().forEach(member -> {
-            if (member.status() != Status.LEFT && matches(member, tags)) {
-                selected.add(member);
-            }
-        });
-        return selected;
+        return group.roster().select(member -> member.status() != Status.LEFT && matches(member, tags));
     }
 
     /** Returns whether a member meets all conditions. Unlike {@link #select}, accepts one that has left. */
