@@ -4,22 +4,16 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import java.util.Arrays;
-import java.util.List;
 
 /** Invariant 6: datagrams per round, entries, bytes and members stay within their limits, whatever peers send. */
-public final class BoundsChecker implements Checker {
-    private final ViolationLog findings = new ViolationLog("bounds hold");
+public final class BoundsChecker extends Checker {
     private final Bounds bounds;
     private int[] sent = new int[0];
     private long lastCheckedRound;
 
     public BoundsChecker(Bounds bounds) {
+        super("bounds hold");
         this.bounds = bounds;
-    }
-
-    @Override
-    public String invariant() {
-        return findings.invariant();
     }
 
     @Override
@@ -76,12 +70,7 @@ public final class BoundsChecker implements Checker {
 
     private void checkLimit(ObservedSwarm view, int agent, String what, long value, long max) {
         if (value > max) {
-            findings.add(view.round(), "agent " + agent + " has " + value + " " + what + "; the bound is " + max);
+            report(view, "agent " + agent + " has " + value + " " + what + "; the bound is " + max);
         }
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All checkers of one run. */
+/** All checkers of one run. Each keeps its own violations. */
 public final class Checkers {
     private final IntegrityChecker integrity = new IntegrityChecker();
     /** The checkers that compare a round with the one before. */

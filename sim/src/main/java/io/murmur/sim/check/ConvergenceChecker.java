@@ -8,7 +8,6 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
@@ -22,12 +21,11 @@ import org.jspecify.annotations.Nullable;
  * <p>After a fault, agents that are not peers get longer to find each other, and need a running seed for that.
  * So do agents that have been incomplete. While they are, they answer nothing, and need not agree.
  */
-public final class ConvergenceChecker implements Checker {
+public final class ConvergenceChecker extends Checker {
 
     /** The minute for which tombstones are kept, the 64 s until a full agent retries, and a minute for the repairs. */
     private static final int CROWDED_ROUNDS = 920;
 
-    private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
     private final int reunionRounds;
     private Totals totals = new Totals(0, 0, 0);
@@ -52,13 +50,9 @@ public final class ConvergenceChecker implements Checker {
     }
 
     public ConvergenceChecker(int roundsMax, int reunionRounds) {
+        super("all agree when calm");
         this.reunionRounds = reunionRounds;
         this.roundsMax = roundsMax;
-    }
-
-    @Override
-    public String invariant() {
-        return findings.invariant();
     }
 
     @Override
@@ -83,8 +77,8 @@ public final class ConvergenceChecker implements Checker {
             resultVersion = newest;
             resultRound = view.round();
         } else if (disagreeing > 0) {
-            findings.add(
-                    view.round(),
+            report(
+                    view,
                     disagreeing + " live agents, such as agent "
                             + differing(view).min().orElseThrow() + ", still hold another root than the first, " + calm
                             + " calm rounds on; the bound is " + roundsMax);
@@ -204,10 +198,5 @@ public final class ConvergenceChecker implements Checker {
             }
         }
         return true;
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

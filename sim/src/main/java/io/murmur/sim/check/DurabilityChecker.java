@@ -23,10 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Exempt are a member's facts, which go when it changes groups, counter parts that a base covers, and versions from a
  * wrong clock, which are withdrawn until they are repaired.
  */
-public final class DurabilityChecker implements Checker {
+public final class DurabilityChecker extends Checker {
     private static final int TRANSITIONS_MAX = 100_000;
 
-    private final ViolationLog findings = new ViolationLog("only the deleted vanishes");
     private final GossipSettings settings;
     private final Removals removals;
     private final Set<Transition> harmless = new HashSet<>();
@@ -38,13 +37,9 @@ public final class DurabilityChecker implements Checker {
     private record Transition(Hash before, Hash after) {}
 
     public DurabilityChecker(GossipSettings settings, Removals removals) {
+        super("only the deleted vanishes");
         this.settings = settings;
         this.removals = removals;
-    }
-
-    @Override
-    public String invariant() {
-        return findings.invariant();
     }
 
     @Override
@@ -83,7 +78,7 @@ public final class DurabilityChecker implements Checker {
             if (!entry.isTombstone() && !isFact && isRemoved(entry, now, view.watermark(agent))) {
                 harmless.remove(transition);
                 if (!hasReason(view, slot, entry, before, now)) {
-                    findings.add(view.round(), "agent " + agent + " dropped " + entry + " without a tombstone");
+                    report(view, "agent " + agent + " dropped " + entry + " without a tombstone");
                 }
             }
         });
@@ -125,10 +120,5 @@ public final class DurabilityChecker implements Checker {
                 && other.kind() == part.kind()
                 && other.name().equals(part.name())
                 && Counter.of(List.of(other)).ignores(part);
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

@@ -5,7 +5,6 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,11 +12,10 @@ import java.util.Set;
  * Invariant 5: every live agent detects a crash in time, and no live agent stays marked dead for longer than a
  * refutation takes. Rosters with the same live members and as many dead ones are examined once.
  */
-public final class FailureDetectionChecker implements Checker {
+public final class FailureDetectionChecker extends Checker {
     /** The members to examine in a round, for each checked agent. Only the rosters of a flat swarm reach it. */
     private static final long MEMBERS_PER_AGENT = 128;
 
-    private final ViolationLog findings = new ViolationLog("the dead, and only the dead, are seen dead");
     private final int deathRounds;
     private final int refutationRounds;
     private final int probeRounds;
@@ -26,14 +24,10 @@ public final class FailureDetectionChecker implements Checker {
 
     /** Takes the {@link Bounds} of the same names. */
     public FailureDetectionChecker(int deathRounds, int refutationRounds, int probeRounds) {
+        super("the dead, and only the dead, are seen dead");
         this.probeRounds = probeRounds;
         this.deathRounds = deathRounds;
         this.refutationRounds = refutationRounds;
-    }
-
-    @Override
-    public String invariant() {
-        return findings.invariant();
     }
 
     @Override
@@ -75,8 +69,8 @@ public final class FailureDetectionChecker implements Checker {
         int index = view.indexOf(member);
         boolean runs = view.running(index);
         if (!runs && member.status().live() && view.calmRounds() > bound) {
-            findings.add(
-                    view.round(),
+            report(
+                    view,
                     "agent " + observer + " believes crashed agent " + index + " " + member.status() + ", "
                             + view.calmRounds() + " calm rounds on; the bound is " + bound);
         }
@@ -110,15 +104,10 @@ public final class FailureDetectionChecker implements Checker {
     private void checkRefutation(ObservedSwarm view, int observer, int index, long since) {
         long rounds = Math.min(view.round() - since, view.calmRounds());
         if (rounds > refutationRounds) {
-            findings.add(
-                    view.round(),
+            report(
+                    view,
                     "agent " + observer + " buries live agent " + index + ", for " + rounds
                             + " calm rounds; the bound is " + refutationRounds);
         }
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

@@ -15,21 +15,19 @@ import java.util.Set;
  * Invariant 2: a state hashes to its root, and its entries are sealed by their owners. Each new state is rehashed from
  * its encoded entries, within a budget of entries. The agents take turns if there are more new states than that.
  */
-public final class IntegrityChecker implements Checker {
+public final class IntegrityChecker extends Checker {
     private static final int STATES_PER_ROUND = 8;
     private static final long INITIAL_ENTRIES = 2_000_000;
     /** Each round adds one entry to the budget for this many agents. */
     private static final int AGENTS_PER_ENTRY = 16;
 
-    private final ViolationLog findings = new ViolationLog("states hash to their roots");
     private final Hasher hasher = new Hasher();
     private final Set<Hash> checked = new HashSet<>();
     private long budget = INITIAL_ENTRIES;
     private int slot;
 
-    @Override
-    public String invariant() {
-        return findings.invariant();
+    public IntegrityChecker() {
+        super("states hash to their roots");
     }
 
     @Override
@@ -60,13 +58,13 @@ public final class IntegrityChecker implements Checker {
         state.trie().forEach(entry -> {
             rehashed.add(reread(entry));
             if (!view.genuine(entry)) {
-                findings.add(view.round(), "agent " + agent + " holds " + entry + " without its owner's seal");
+                report(view, "agent " + agent + " holds " + entry + " without its owner's seal");
             }
         });
         budget -= rehashed.size();
         Trie<Entry> trie = Trie.<Entry>empty().update(rehashed, List.of());
         if (!hasher.root(trie.hash(hasher), state.watermark()).equals(state.root())) {
-            findings.add(view.round(), "agent " + agent + " holds a state that does not hash to " + state.root());
+            report(view, "agent " + agent + " holds a state that does not hash to " + state.root());
         }
     }
 
@@ -78,10 +76,5 @@ public final class IntegrityChecker implements Checker {
             case Entry.Decoding.Malformed malformed ->
                 throw new IllegalStateException("cannot decode an encoded entry: " + malformed);
         };
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

@@ -11,7 +11,6 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <li>a skewed clock gave it a version that the agent or its peers do not accept, or its owner has corrected the version.
  * </ul>
  */
-public final class MonotonicVersionChecker implements Checker {
+public final class MonotonicVersionChecker extends Checker {
     private static final int TRANSITIONS_MAX = 100_000;
 
-    private final ViolationLog findings = new ViolationLog("versions never go back");
     private final Set<Transition> known = new HashSet<>();
     private final GossipSettings settings;
     private final Removals removals;
@@ -41,17 +39,13 @@ public final class MonotonicVersionChecker implements Checker {
     private long[] clockMillis = new long[0];
 
     public MonotonicVersionChecker(GossipSettings settings, Removals removals) {
+        super("versions never go back");
         this.removals = removals;
         this.settings = settings;
     }
 
     /** A transition that passed the check. Agents in the same state make the same transitions. */
     private record Transition(Hash before, Hash after) {}
-
-    @Override
-    public String invariant() {
-        return findings.invariant();
-    }
 
     @Override
     public void check(ObservedSwarm view) {
@@ -101,12 +95,12 @@ public final class MonotonicVersionChecker implements Checker {
                     && !view.isAhead(agent, entry, settings)
                     && (held == null ? !setBack : !held.supersedes(entry))) {
                 valid[0] = false;
-                findings.add(view.round(), "agent " + agent + " held " + entry + " and now holds " + held);
+                report(view, "agent " + agent + " held " + entry + " and now holds " + held);
             }
         });
         if (now.watermark() < before.watermark() && !mayBeReset(before, now, view.wallMillis(agent))) {
             valid[0] = false;
-            findings.add(view.round(), "agent " + agent + " lowered its watermark");
+            report(view, "agent " + agent + " lowered its watermark");
         }
         if (valid[0] && known.size() < TRANSITIONS_MAX) {
             known.add(transition);
@@ -118,10 +112,5 @@ public final class MonotonicVersionChecker implements Checker {
         long ageNanosMin = settings.tombstoneNanosMin() - settings.driftNanosMax() + settings.intervalNanos();
         return now.watermark() == Version.NEVER
                 || wallMillis - Version.millis(before.watermark()) < ageNanosMin / NANOS_PER_MILLI;
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

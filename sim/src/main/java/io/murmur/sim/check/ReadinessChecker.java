@@ -22,11 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Of ready agents, exempt are one that is alone, one that may have matched another starting agent, and one that stopped waiting
  * because a fault kept it from its peers. So is an entry whose version is too far ahead to be accepted.
  */
-public final class ReadinessChecker implements Checker {
+public final class ReadinessChecker extends Checker {
     /** Less than an agent waits for entries that do not arrive. */
     private static final long WAIT_NANOS = 25_000_000_000L;
 
-    private final ViolationLog findings = new ViolationLog("ready means synchronised");
     private final GossipSettings settings;
     private final long waitRounds;
     private final List<Starting> starting = new ArrayList<>();
@@ -44,13 +43,9 @@ public final class ReadinessChecker implements Checker {
     private record Starting(int agent, Object process, long round, List<@Nullable State> before) {}
 
     public ReadinessChecker(GossipSettings settings) {
+        super("ready means synchronised");
         this.settings = settings;
         waitRounds = WAIT_NANOS / settings.intervalNanos();
-    }
-
-    @Override
-    public String invariant() {
-        return findings.invariant();
     }
 
     @Override
@@ -120,7 +115,7 @@ public final class ReadinessChecker implements Checker {
                 if (state.get(entry.key()) == null
                         && isHeldByAll(entry, peers)
                         && !view.isAhead(each.agent, entry, settings)) {
-                    findings.add(view.round(), "agent " + each.agent + finding + entry);
+                    report(view, "agent " + each.agent + finding + entry);
                 }
             });
         }
@@ -133,14 +128,9 @@ public final class ReadinessChecker implements Checker {
 
     /** Returns the earlier and present states of the running peers, or none if one of them was not ready then. */
     private static List<State> statesOfPeers(ObservedSwarm view, Starting each, Roster roster) {
-        List<Integer> peers = new ArrayList<>();
-        roster.forEach(member -> {
-            if (member.status().live()) {
-                peers.add(view.indexOf(member));
-            }
-        });
         List<State> states = new ArrayList<>();
-        for (int peer : peers) {
+        for (Member member : roster.select(listed -> listed.status().live())) {
+            int peer = view.indexOf(member);
             if (peer != each.agent && view.running(peer)) {
                 State before = each.before.get(peer);
                 State now = view.state(peer);
@@ -158,10 +148,5 @@ public final class ReadinessChecker implements Checker {
         return !entry.isTombstone()
                 && entry.scope() == Scope.SWARM
                 && states.stream().allMatch(state -> entry.equals(state.get(entry.key())));
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

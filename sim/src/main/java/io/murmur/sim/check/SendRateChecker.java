@@ -1,15 +1,13 @@
 package io.murmur.sim.check;
 
 import io.murmur.protocol.host.SendBudget;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * Invariant 6, in a tree: no agent exceeds its per-round limit on bytes, on datagrams, or on datagrams with entries.
  * Datagrams of every kind count. The check is cheap enough for any swarm size.
  */
-public final class SendRateChecker implements Checker {
-    private final ViolationLog findings = new ViolationLog("nobody sends too much");
+public final class SendRateChecker extends Checker {
     private final SendBudget budget;
     private int[] bytes = new int[0];
     private int[] payloads = new int[0];
@@ -20,12 +18,8 @@ public final class SendRateChecker implements Checker {
 
     /** Creates a checker for the agents' budget, whose interval is a round. */
     public SendRateChecker(SendBudget budget) {
+        super("nobody sends too much");
         this.budget = budget;
-    }
-
-    @Override
-    public String invariant() {
-        return findings.invariant();
     }
 
     /** Takes the current counts as the baseline, so that earlier rounds are not checked. */
@@ -61,8 +55,8 @@ public final class SendRateChecker implements Checker {
         payloadsPeak = Math.max(payloadsPeak, carrying);
         bytesPeak = Math.max(bytesPeak, cost);
         if (sent > budget.datagramsMax() || carrying > budget.payloadsMax() || cost > budget.bytesMax()) {
-            findings.add(
-                    view.round(),
+            report(
+                    view,
                     "agent " + agent + " sent " + cost + " bytes in " + sent + " datagrams, " + carrying
                             + " of them with entries; the bounds are " + budget.bytesMax() + ", "
                             + budget.datagramsMax() + " and " + budget.payloadsMax());
@@ -82,10 +76,5 @@ public final class SendRateChecker implements Checker {
     /** Returns the peak number of datagrams that one agent sent in a round. */
     public int datagramsPeak() {
         return datagramsPeak;
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

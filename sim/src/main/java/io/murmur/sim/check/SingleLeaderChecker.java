@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /** Invariant 7, in a tree: no two agents act as leader of the same group at the same time. */
-public final class SingleLeaderChecker implements Checker {
-    private final ViolationLog findings = new ViolationLog("at most one leader");
+public final class SingleLeaderChecker extends Checker {
 
-    @Override
-    public String invariant() {
-        return findings.invariant();
+    public SingleLeaderChecker() {
+        super("at most one leader");
     }
 
     @Override
@@ -24,7 +22,7 @@ public final class SingleLeaderChecker implements Checker {
             for (long group : view.led(agent)) {
                 Integer other = leaders.putIfAbsent(group, agent);
                 if (other != null) {
-                    report(view, other, agent, group);
+                    reportBoth(view, other, agent, group);
                 }
             }
         }
@@ -39,18 +37,13 @@ public final class SingleLeaderChecker implements Checker {
         for (Tenure tenure : tenures) {
             Tenure before = latest.put(tenure.group(), tenure);
             if (before != null && tenure.fromNanos() < before.untilNanos()) {
-                report(view, before.agent(), tenure.agent(), tenure.group());
+                reportBoth(view, before.agent(), tenure.agent(), tenure.group());
             }
         }
     }
 
-    private void report(ObservedSwarm view, int one, int other, long group) {
+    private void reportBoth(ObservedSwarm view, int one, int other, long group) {
         String what = "agents " + one + " and " + other + " both act as leaders of group ";
-        findings.add(view.round(), what + Long.toHexString(group));
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
+        report(view, what + Long.toHexString(group));
     }
 }

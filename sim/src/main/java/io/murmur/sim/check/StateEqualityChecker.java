@@ -8,17 +8,14 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Invariant 3: two agents with equal roots have equal states, entry by entry. */
-public final class StateEqualityChecker implements Checker {
-    private final ViolationLog findings = new ViolationLog("equal roots mean equal states");
+public final class StateEqualityChecker extends Checker {
 
-    @Override
-    public String invariant() {
-        return findings.invariant();
+    public StateEqualityChecker() {
+        super("equal roots mean equal states");
     }
 
     @Override
@@ -33,7 +30,7 @@ public final class StateEqualityChecker implements Checker {
             if (state != null && state != last) {
                 State known = first.putIfAbsent(state.root(), state);
                 if (known != null && differs(known, state, compared)) {
-                    findings.add(view.round(), "agent " + agent + " differs from another of root " + state.root());
+                    report(view, "agent " + agent + " differs from another of root " + state.root());
                 }
             }
             last = state;
@@ -66,10 +63,5 @@ public final class StateEqualityChecker implements Checker {
     private static boolean sameBytes(Entry one, Entry other) {
         byte[] bytes = one.encode();
         return one.equals(other) && other.encodedAs(bytes, 0, bytes.length);
-    }
-
-    @Override
-    public List<Violation> violations() {
-        return findings.all();
     }
 }

@@ -29,6 +29,7 @@ class CheckersTest {
     private final FakeSwarm swarm = new FakeSwarm();
     private final Removals removals = new Removals();
 
+    /** Checks the swarm once, and returns all violations so far. */
     private List<Violation> check(Checker checker) {
         checker.check(swarm);
         return checker.violations();
