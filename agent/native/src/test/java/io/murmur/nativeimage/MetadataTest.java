@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,7 +66,8 @@ class MetadataTest {
     @Test
     void noOtherModuleAsksWhetherItIsNative() throws IOException {
         for (Path source : mainSources()) {
-            assertFalse(Files.readString(source).matches("(?is).*(graalvm|substrate|nativeimage).*"), source::toString);
+            String text = Files.readString(source).toLowerCase(Locale.ROOT);
+            assertFalse(Stream.of("graalvm", "substrate", "nativeimage").anyMatch(text::contains), source::toString);
         }
     }
 

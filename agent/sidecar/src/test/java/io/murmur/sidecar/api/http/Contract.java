@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Checks responses against {@code docs/openapi.yaml}. {@link Requests} applies it to every response, and undocumented
@@ -29,6 +30,15 @@ public final class Contract {
     private static final JsonNode DOCUMENT = read();
     private static final SchemaRegistry REGISTRY = SchemaRegistry.withDialect(Dialects.getOpenApi31());
     private static final Map<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
+
+    /** The paths with variables. The longest comes first, because a variable also matches slashes. */
+    private static final List<Template> TEMPLATES = DOCUMENT.get("paths").properties().stream()
+            .filter(path -> path.getKey().contains("{"))
+            .sorted(Comparator.comparingInt(path -> -path.getKey().length()))
+            .map(path -> new Template(Pattern.compile(path.getKey().replaceAll("\\{\\w+}", ".*")), path.getValue()))
+            .toList();
+
+    private record Template(Pattern pattern, JsonNode path) {}
 
     private Contract() {}
 
@@ -110,10 +120,10 @@ public final class Contract {
         if (paths.has(requested)) {
             return paths.get(requested);
         }
-        return paths.properties().stream()
-                .filter(path -> requested.matches(path.getKey().replaceAll("\\{\\w+}", ".*")))
-                .max(Comparator.comparingInt(path -> path.getKey().length()))
-                .map(Map.Entry::getValue)
+        return TEMPLATES.stream()
+                .filter(template -> template.pattern().matcher(requested).matches())
+                .findFirst()
+                .map(Template::path)
                 .orElse(DOCUMENT.path("nowhere"));
     }
 
@@ -124,7 +134,18 @@ public final class Contract {
 
     private static Schema schema(JsonNode reference) {
         ObjectNode schema = reference.deepCopy();
-        schema.set("components", DOCUMENT.get("components"));
+        copyReferenced(reference, schema.putObject("components").putObject("schemas"));
         return REGISTRY.getSchema(schema.toString(), InputFormat.JSON);
+    }
+
+    /** Copies only the components that a schema uses: the validator would parse all of them again for each schema. */
+    private static void copyReferenced(JsonNode schema, ObjectNode components) {
+        for (String reference : schema.findValuesAsText("$ref")) {
+            String name = reference.substring(reference.lastIndexOf('/') + 1);
+            JsonNode component = DOCUMENT.requiredAt(reference.substring(1));
+            if (components.putIfAbsent(name, component) == null) {
+                copyReferenced(component, components);
+            }
+        }
     }
 }
