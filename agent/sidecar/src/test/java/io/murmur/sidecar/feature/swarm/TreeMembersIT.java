@@ -128,6 +128,13 @@ class TreeMembersIT {
                 QueryDocument.class);
     }
 
+    /** A query first counts its recipients with a gather, and does not know their number if that is partial. */
+    private static QueryDocument countedQuery(String where) throws Exception {
+        return Eventually.read(
+                () -> query("?within=20s&where=" + where),
+                query -> !present(query.coverage()).partial());
+    }
+
     private static CoverageDocument present(@Nullable CoverageDocument coverage) {
         return Objects.requireNonNull(coverage);
     }
@@ -294,7 +301,7 @@ class TreeMembersIT {
     @Test
     @Order(1)
     void aQueryKnowsItsRecipientsAndTheirNames() throws Exception {
-        QueryDocument query = query("?where=role=db&within=1m");
+        QueryDocument query = countedQuery("role=db");
         assertEquals(DATABASES.size(), query.asked());
         assertEquals(
                 DATABASES, query.answers().stream().map(ReplyDocument::agent).collect(Collectors.toSet()));
@@ -302,9 +309,11 @@ class TreeMembersIT {
             assertEquals(reply.id(), reply.agentId());
             assertEquals(reply.agent(), reply.agentName());
         }
-        assertEquals(0, query("?where=role=none&within=1m").asked());
-        String all =
-                CommandRun.at(asker(), "query", "version", "--within", "1m").expect(0);
+        assertEquals(0, countedQuery("role=none").asked());
+        String all = Eventually.read(
+                () -> CommandRun.at(asker(), "query", "version", "--within", "20s")
+                        .expect(0),
+                out -> out.matches("(?s).*\\d+ of \\d+ agents responded.*"));
         assertTrue(all.endsWith("10 of 10 agents responded\n"), all);
     }
 
