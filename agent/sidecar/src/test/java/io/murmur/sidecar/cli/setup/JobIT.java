@@ -203,6 +203,7 @@ class JobIT {
     }
 
     @Test
+    @Tag("thorough")
     void aPlainEphemeralAgentEnrolsWithoutAFile() throws Exception {
         Config ada = issuer().node().config();
         Config config = ConfigReader.read(

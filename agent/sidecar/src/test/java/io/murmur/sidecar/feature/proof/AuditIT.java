@@ -134,6 +134,7 @@ class AuditIT {
     }
 
     @Test
+    @Tag("thorough")
     void theCollectorWarnsOfASignerThatAnAuditWillNotCount() throws Exception {
         try (InitSwarm swarm = new InitSwarm(folder)) {
             Sidecar ada = swarm.start("ada", Map.of());

@@ -5,25 +5,17 @@ import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static io.murmur.sidecar.testing.TeamSwarm.api;
 import static io.murmur.sidecar.testing.TeamSwarm.field;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.HostPort;
-import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
-import io.murmur.sidecar.api.AgentCalls;
-import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Events;
-import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.team.Tunnel;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.call.Calling;
 import io.murmur.sidecar.feature.call.FrameClient;
-import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.host.node.WriteLease;
-import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TeamSwarm;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -31,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +63,7 @@ class TeamFailoverIT {
     }
 
     @Test
+    @Tag("thorough")
     void aCallToADeadGatewayGoesToAWorkerThatHasAppearedMeanwhile() throws Exception {
         Sidecar dead = swarm.servers.agent("ben");
         Requests elsewhere = Requests.to(swarm.servers.agent("cy"));
@@ -108,21 +102,7 @@ class TeamFailoverIT {
     }
 
     @Test
-    void aWriteThatReachesTheEventLoopAfterItsLeaseIsNotApplied() throws Exception {
-        Thread requester = Thread.currentThread();
-        Node node = swarm.servers.agent("ada").node();
-
-        var write = WriteLease.during(
-                () -> Thread.currentThread().equals(requester),
-                () -> node.writes().put(new byte[] {'k'}, new byte[1], Scope.SWARM, Condition.NONE));
-
-        assertTrue(assertThrows(ApiException.class, () -> AgentCalls.await(write))
-                .problem()
-                .is(ProblemKind.LEAVING));
-        assertKind("not-found", swarm.operator().get("/v1/entries/k"));
-    }
-
-    @Test
+    @Tag("thorough")
     void aDrainFinishesAJobsCallsInBothDirectionsAndThenMovesIt() throws Exception {
         Sidecar leaving = swarm.servers.agent("ben");
         Tunnel worker = swarm.jobAt(leaving, token, "worker");

@@ -8,17 +8,25 @@ import static io.murmur.sidecar.testing.TeamSwarm.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.sidecar.api.AgentCalls;
+import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.team.Tunnel;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.team.JobDocuments.JobsDocument;
 import io.murmur.sidecar.feature.team.JobDocuments.UsageDocument;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.WriteLease;
+import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TeamSwarm;
@@ -36,6 +44,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -70,6 +79,7 @@ class TeamsIT {
     }
 
     @Test
+    @Tag("thorough")
     void aTeamThatRenewsManySessionsGetsNoMoreButKeepsThem(@TempDir Path own) throws Exception {
         try (TeamSwarm slow = new TeamSwarm(own, true, Map.of("MURMUR_GATEWAY_REQUESTS", "100"))) {
             Requests api = api(slow.job(slow.invite("a"), "one"));
@@ -94,6 +104,21 @@ class TeamsIT {
                 assertEquals(200, each.get());
             }
         }
+    }
+
+    @Test
+    void aWriteThatReachesTheEventLoopAfterItsLeaseIsNotApplied() throws Exception {
+        Thread requester = Thread.currentThread();
+        Node node = swarm.servers.agent("ada").node();
+
+        var write = WriteLease.during(
+                () -> Thread.currentThread().equals(requester),
+                () -> node.writes().put(new byte[] {'k'}, new byte[1], Scope.SWARM, Condition.NONE));
+
+        assertTrue(assertThrows(ApiException.class, () -> AgentCalls.await(write))
+                .problem()
+                .is(ProblemKind.LEAVING));
+        assertKind("not-found", swarm.operator().get("/v1/entries/k"));
     }
 
     @Test
@@ -159,6 +184,7 @@ class TeamsIT {
     }
 
     @Test
+    @Tag("thorough")
     void writersAtAllGatewaysExceedAQuotaByAtMostATenthAndMayStillDelete() throws Exception {
         for (int bytes : List.of(2_000, 100_000)) {
             String team = "full-" + bytes;
@@ -234,6 +260,7 @@ class TeamsIT {
     }
 
     @Test
+    @Tag("thorough")
     void theLedgerHasTheSameQuota() throws Exception {
         Tunnel job = swarm.job(invite("books"), "one");
         int keys = 0;
@@ -249,6 +276,7 @@ class TeamsIT {
     }
 
     @Test
+    @Tag("thorough")
     void aTeamLeavesCountersForOthers() throws Exception {
         Tunnel job = swarm.job(invite("counts"), "one");
         List<Future<HttpResponse<String>>> refusals = IntStream.range(0, 16)
@@ -272,6 +300,7 @@ class TeamsIT {
     }
 
     @Test
+    @Tag("thorough")
     void aGatewayTakesMoreWorkersThanServicesButNotEveryService() throws Exception {
         Tunnel job = swarm.job(invite("many"), "one");
         List<Events> workers = new ArrayList<>();

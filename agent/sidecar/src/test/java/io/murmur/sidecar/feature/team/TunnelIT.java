@@ -50,6 +50,7 @@ import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,7 @@ class TunnelIT {
     }
 
     @Test
+    @Tag("thorough")
     void thePortOpensWithTheFirstTeamAndAJobsCommandEndsWithIt() throws Exception {
         assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port()).close());
         Program.onThePath("curl");
@@ -135,6 +137,7 @@ class TunnelIT {
     }
 
     @Test
+    @Tag("thorough")
     void connectionsBeyondTheRateAreRefusedByNameBeforeTheirClientsTimeOut() throws Exception {
         Tunnel job = swarm.job(swarm.invite("a"), "one");
         List<Future<HttpResponse<String>>> responses = IntStream.range(0, 64)

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.protocol.testing.Cases;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.telemetry.export.AgentResource;
@@ -84,13 +85,12 @@ class PipelinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
+    @Cases(
+            quick = {"RESOURCE_ATTRIBUTES", "TRACES_SAMPLER_ARG", "BSP_MAX_QUEUE_SIZE", "EXPORTER_OTLP_HEADERS"},
+            more = {
                 "SERVICE_NAME",
-                "RESOURCE_ATTRIBUTES",
                 "CONFIG_FILE",
                 "PROPAGATORS",
-                "TRACES_SAMPLER_ARG",
                 "METRIC_EXPORT_INTERVAL",
                 "ATTRIBUTE_COUNT_LIMIT",
                 "ATTRIBUTE_VALUE_LENGTH_LIMIT",
@@ -100,9 +100,7 @@ class PipelinesTest {
                 "SPAN_LINK_COUNT_LIMIT",
                 "BSP_SCHEDULE_DELAY",
                 "BSP_EXPORT_TIMEOUT",
-                "BSP_MAX_QUEUE_SIZE",
                 "BLRP_MAX_EXPORT_BATCH_SIZE",
-                "EXPORTER_OTLP_HEADERS",
                 "EXPORTER_OTLP_TIMEOUT",
                 "EXPORTER_OTLP_CERTIFICATE",
                 "EXPORTER_OTLP_CLIENT_KEY",

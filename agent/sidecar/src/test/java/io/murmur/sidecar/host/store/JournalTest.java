@@ -13,6 +13,7 @@ import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Campaign;
+import io.murmur.protocol.testing.Quick;
 import io.murmur.sidecar.host.store.FaultyDisk.Fault;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class JournalTest {
 
     @Test
     void syncedRecordsSurvivePowerCuts() throws IOException, CorruptException {
-        cutPower(200);
+        cutPower(Quick.runs(200));
     }
 
     @Test
