@@ -19,6 +19,7 @@
     <!-- Applications may run on an older JDK than agents. -->
     <maven.compiler.release>21</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <test.concurrent-its>${test.concurrent-its.waiting}</test.concurrent-its>
   </properties>
 
   <dependencies>

@@ -15,6 +15,10 @@
   <name>Murmur :: ledger</name>
   <description>Linearizable keys, locks and state machines in shards, on Raft.</description>
 
+  <properties>
+    <test.concurrent-its>${test.concurrent-its.waiting}</test.concurrent-its>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.murmur</groupId>

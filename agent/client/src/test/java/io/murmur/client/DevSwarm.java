@@ -24,6 +24,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 final class DevSwarm implements AutoCloseable {
     static final int SIZE = 4;
 
+    /** The lock of the classes that use the shared swarm, whose counts and votes would mix. */
+    static final String SHARED = "the shared swarm";
+
     private final Process process;
     private final JsonNode document;
     private final List<URI> apis = new ArrayList<>();

@@ -30,10 +30,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The ledger's keys, transactions and locks, at real agents. */
 @Timeout(180)
 @ExtendWith(DevSwarm.Shared.class)
+@ResourceLock(DevSwarm.SHARED)
 class LedgerIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -14,11 +14,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Locks of a program whose agent is away, or whose own threads are busy. */
 @Tag("slow")
 @Timeout(120)
 @ExtendWith(DevSwarm.Shared.class)
+@ResourceLock(DevSwarm.SHARED)
 class OutagesIT {
     private final DevSwarm swarm;
     private final String name = DevSwarm.uniqueName();

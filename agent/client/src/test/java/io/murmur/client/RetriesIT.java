@@ -29,9 +29,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Failures that a healthy swarm does not produce on demand, served by a stub server in a fixed order. */
 @Timeout(120)
+@Isolated("replaces the JVM's proxy")
 class RetriesIT {
     private static final String VERSION = "200 {\"version\":7}";
 

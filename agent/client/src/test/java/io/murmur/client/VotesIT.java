@@ -19,10 +19,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Questions and votes, at real voters. */
 @Timeout(180)
 @ExtendWith(DevSwarm.Shared.class)
+@ResourceLock(DevSwarm.SHARED)
 class VotesIT {
     private static final Duration HOUR = Duration.ofHours(1);
 

@@ -31,8 +31,10 @@ import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Timeout(60)
+@Isolated("finds a thread by its name")
 class RaftHostIT {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final LedgerSettings.Pacing WITHOUT_ELECTIONS =

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Generates messages of every kind. Each fits in a datagram. */
 public final class Messages {
-    private static final Hasher HASHER = new Hasher();
     private static final int PART_BYTES = 1_000;
     private static final Map<Class<? extends Message>, Arbitrary<? extends Message>> BY_KIND = byKind();
 
@@ -129,10 +128,11 @@ public final class Messages {
     }
 
     private static Entry entry(Origin origin, byte[] key, byte[] value, int kind) {
+        Hasher hasher = new Hasher();
         return switch (kind) {
-            case 0 -> Entry.tombstone(origin, key, HASHER);
-            case 1 -> Entry.reference(origin, key, HASHER.value(value, 0, value.length), value.length + 1, HASHER);
-            default -> Entry.put(origin, key, value, HASHER);
+            case 0 -> Entry.tombstone(origin, key, hasher);
+            case 1 -> Entry.reference(origin, key, hasher.value(value, 0, value.length), value.length + 1, hasher);
+            default -> Entry.put(origin, key, value, hasher);
         };
     }
 

@@ -26,9 +26,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** {@code murmur export} and {@code murmur import}. */
 @Timeout(120)
+@Isolated("the commands run full collections, which would pause other agents")
 class TransferIT {
     @AutoClose
     private final TestSwarm swarm = new TestSwarm();
