@@ -60,6 +60,14 @@ public final class MixedSwarm {
         return index;
     }
 
+    /** Starts an ephemeral agent, and waits until it is ready. Returns its index. */
+    public int joinEphemeral(Kind kind, int... seeds) {
+        prepare(swarm.size(), kind);
+        int index = swarm.joinEphemeral(seeds);
+        awaitReady(index);
+        return index;
+    }
+
     /** Starts a tree agent with a new identity, and the name and address of a stopped one. */
     public void replace(int stopped, int... seeds) {
         int index = swarm.size();

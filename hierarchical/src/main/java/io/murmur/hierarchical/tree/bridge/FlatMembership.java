@@ -135,9 +135,8 @@ final class FlatMembership implements Host {
             case Timer.SUSPICION -> membership.onSuspicionTimer(timer.turn());
             case Timer.JOIN -> membership.discovery().join(timer.turn());
             case Timer.HEAL -> membership.discovery().heal(timer.turn());
-            // The agent's own membership settles duplicate identities. No batch of arrivals is sent, so the deaths of
-            // ephemeral members spread by gossip alone.
-            default -> {}
+            case Timer.ARRIVALS -> membership.onArrivalsTimer();
+            default -> {} // the agent's own membership settles duplicate identities
         }
         scheduleRound();
     }
