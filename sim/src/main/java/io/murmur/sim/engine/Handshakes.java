@@ -4,7 +4,10 @@ import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.PairKeys;
 import java.util.Objects;
 
-/** Computes a whole handshake at the sender. The packet waits for a round trip, and is lost with any greeting. */
+/**
+ * Computes a whole handshake at the sender. The packet waits for a round trip, and is lost with any greeting. Only the
+ * packet takes room in the {@link Uplinks}.
+ */
 final class Handshakes implements KeyExchange {
     private final PairKeys keys;
 

@@ -103,9 +103,10 @@ final class ShardNetwork {
         sequences[shard.currentLocal()]++;
     }
 
-    /** Sends a packet of the {@link Greetings}. It needs no key, and bypasses the uplink. */
+    /** Sends a packet of the {@link Greetings}, or one that has waited for them, without asking for a key. */
     void postAtOnce(int receiver, byte[] bytes, int length) {
-        carry(receiver, packet.of(bytes, 0, length, false), shard.machines().chargeSend());
+        packet.of(bytes, 0, length, false);
+        carry(receiver, packet, depart(packet));
         sequences[shard.currentLocal()]++;
     }
 
