@@ -190,9 +190,11 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
                 new DecisionsFault.Load(span(from, to), indices(hit), share);
             case DecisionsFile.Clock(long from, var to, var hit, long ahead, long behind) ->
                 new DecisionsFault.Clock(span(from, to), indices(hit), ahead - behind);
-            case DecisionsFile.Replace(long at, var hit, var factors) ->
-                new DecisionsFault.Replace(
+            case DecisionsFile.Replace(long at, var hit, var factors) -> {
+                require(!indices(hit).isEmpty(), "a replace that names an agent, but there are no observers");
+                yield new DecisionsFault.Replace(
                         at, indices(hit), factors.isEmpty() ? FactorRule.NONE : FactorRule.parse(factors));
+            }
             case DecisionsFile.Fork(long from, long to, var hit, long copy) ->
                 new DecisionsFault.Fork(new TimeSpan(from, to), indices(hit), copy);
         };

@@ -41,6 +41,7 @@ record FaultSchedule(
         require(every > 0 == times > 1, "every and times together, such as {every: 20, times: 5}");
         require(to.orElse(from) >= from, "a to of at least " + from + ", the value of from");
         int start = isAt ? at : from;
+        require(start + (times - 1L) * every <= Key.ROUNDS_MAX, "a last start no later than round " + Key.ROUNDS_MAX);
         boolean isEndless = fault instanceof Fault.Lie lie && lie.behaviour().isDishonest();
         Fault first = fault.during(new Rounds(start, to.orElse(isEndless ? Fault.Lie.NEVER : start + 1)));
         return IntStream.range(0, times)

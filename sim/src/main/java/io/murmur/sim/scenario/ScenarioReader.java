@@ -150,6 +150,7 @@ public final class ScenarioReader {
         try {
             ScenarioBinder binder = new ScenarioBinder(root, name);
             Scenario scenario = binder.scenario();
+            var _ = scenario.settings(); // the agent's settings check themselves
             List<String> problems = ScenarioValidator.problems(scenario, binder.repetitions());
             if (!problems.isEmpty()) {
                 throw new ScenarioException(source + ": " + String.join("; ", problems));
