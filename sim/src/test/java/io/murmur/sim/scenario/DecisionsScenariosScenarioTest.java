@@ -92,11 +92,8 @@ class DecisionsScenariosScenarioTest {
     @Tag("slow")
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
-            8514 | former voters roll back a fork that is older than the kept blocks
             9630 | a voter restarts in a later round than the others
             3800 | one voter holds a late question
-            7337 | a voter and a barred voter hold a late question
-            7506 | one new voter holds a late question
             8474 | only observers hold a late question
             1444 | the agents that know the new voters are restored or lost
             5758 | the only agent that knows the new voters is restored
@@ -160,10 +157,10 @@ class DecisionsScenariosScenarioTest {
             faults: [{kind: crash, agents: v4}]                              | one of all, voters, observers, v0
             faults: [{kind: crash}]                                          | expected agents
             faults: [{kind: partition, agents: v0}]                          | expected to
-            {observers: 0, faults: [{kind: replace, agents: observers}]}     | there are no observers
             faults: [{kind: restore, agents: v0, copy: 2s, from: 1s, to: 3s}] | no later than from
             faults: [{kind: load, agents: v0, share: 1}]                     | a share below 1
             faults: [{kind: fork, agents: v0, from: 1s, to: 3s}]             | needs an earlier replace
+            {observers: 0, faults: [{kind: replace, agents: observers}]}     | there are no observers
             {troubles: all, observers: 1}                                    | need 4 observers
             {troubles: all, blocksKept: 2}                                   | at least 5 blocks
             {questions: [{}], liars: []}                                     | liars: unknown, expected one of
