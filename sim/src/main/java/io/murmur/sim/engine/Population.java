@@ -52,6 +52,9 @@ public final class Population {
     /** The ids of the agents that have restarted with a new identity, by index. Changes only between intervals. */
     private final Map<Integer, Long> renewed = new HashMap<>();
 
+    /** The number of agents with scattered addresses. */
+    private int scattered;
+
     Population(long seed, Regions regions, IntToLongFunction ids, boolean named) {
         this.named = named;
         this.seed = seed;
@@ -137,7 +140,16 @@ public final class Population {
 
     public Address currentAddress(int index) {
         Address address = moved.isEmpty() ? null : moved.get(index);
-        return address == null ? address(index) : address;
+        return address == null ? new Address(0, MAPPED | Integer.toUnsignedLong(firstHost(index)), 1) : address;
+    }
+
+    /** Computes an agent's first IPv4 address. Looking it up would miss the cache for nearly every datagram. */
+    private int firstHost(int index) {
+        if (index >= scattered) {
+            return index;
+        }
+        long network = SCATTERED_MIN + Long.remainderUnsigned(mix(ids.applyAsLong(index)), SCATTERED_NETWORKS);
+        return (int) network << INDEX_BITS | index;
     }
 
     /** Gives an agent another IP address. The first one recurs after 256 moves. */
@@ -148,14 +160,11 @@ public final class Population {
 
     /** Gives the first agents addresses whose order is unrelated to their indices. */
     void scatter(int agents) {
-        for (int index = 0; index < agents; index++) {
-            long network = SCATTERED_MIN + Long.remainderUnsigned(mix(id(index)), SCATTERED_NETWORKS);
-            moved.put(index, new Address(0, MAPPED | network << INDEX_BITS | index, 1));
-        }
+        scattered = agents;
     }
 
     public boolean anyMoved() {
-        return !moved.isEmpty();
+        return scattered > 0 || !moved.isEmpty();
     }
 
     Map<Integer, Address> moved() {
@@ -182,7 +191,7 @@ public final class Population {
         int host = (int) to.address().low();
         int index = host & INDEX_MASK;
         Address current = moved.isEmpty() ? null : moved.get(index);
-        return host == (current == null ? index : (int) current.low()) ? index : -1;
+        return host == (current == null ? firstHost(index) : (int) current.low()) ? index : -1;
     }
 
     /** The sender of the datagram that is being delivered. It is reused, so that a delivery allocates no address. */

@@ -663,7 +663,12 @@ public final class Swarm implements AutoCloseable {
         for (Shard shard : shards) {
             sum.add(shard.counters());
         }
-        return new SwarmCounters(sum, workers.mailBytes(), workers.cpuNanos());
+        return new SwarmCounters(sum, workers.mailBytes());
+    }
+
+    /** Returns the CPU time of the worker threads, including spinning at barriers. It costs a system call for each. */
+    public long cpuNanos() {
+        return workers.cpuNanos();
     }
 
     /** Returns the run hash so far: a fingerprint of every agent's inputs and current state. */

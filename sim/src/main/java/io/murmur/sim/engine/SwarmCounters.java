@@ -6,12 +6,10 @@ import java.util.Arrays;
 public final class SwarmCounters {
     private final ShardCounters counters;
     private final long mailBytes;
-    private final long cpuNanos;
 
-    SwarmCounters(ShardCounters counters, long mailBytes, long cpuNanos) {
+    SwarmCounters(ShardCounters counters, long mailBytes) {
         this.counters = counters;
         this.mailBytes = mailBytes;
-        this.cpuNanos = cpuNanos;
     }
 
     /** Returns the number of inputs processed: datagrams received, timers fired and commands. */
@@ -76,10 +74,5 @@ public final class SwarmCounters {
     /** Returns the peak memory of datagrams in flight, in bytes. */
     public long mailBytes() {
         return mailBytes;
-    }
-
-    /** Returns the CPU time of the worker threads, including spinning at barriers. */
-    public long cpuNanos() {
-        return cpuNanos;
     }
 }

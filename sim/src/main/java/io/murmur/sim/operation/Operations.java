@@ -260,8 +260,7 @@ public final class Operations {
                 .sum();
         int members = groupMax + scenario.jobs().count(); // the checks of jobs bound the facts of those that have ended
         // in a flat swarm, the keys of a former identity expire after a week
-        int former =
-                keyFiles != null && scenario.hierarchy() == null ? truth.renewals() + scenario.places() - groupMax : 0;
+        int former = keyFiles != null && !scenario.hasTree() ? truth.renewals() + scenario.places() - groupMax : 0;
         checks.checkFacts(
                 members,
                 members * (scenario.facts().perAgent() + 1) + registered + former); // one more for changed keys

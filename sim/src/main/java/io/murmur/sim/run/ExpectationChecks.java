@@ -144,7 +144,7 @@ final class ExpectationChecks {
 
     private List<Symptom> recovered() {
         List<Symptom> all = new ArrayList<>(memberships.accurate(injector));
-        if (scenario.hierarchy() != null && swarm.allHonest()) { // liars may falsify their part of a count
+        if (scenario.hasTree() && swarm.allHonest()) { // liars may falsify their part of a count
             all.add(shape.counted());
         }
         return all;

@@ -139,7 +139,7 @@ final class HealthCheck implements Expectation {
                 "agents that are not ready",
                 () -> failing(agent -> (agent.sync().isReady() && !agent.awaitsValues()) || isTooSmall(agent))));
         all.addAll(memberships.accurate(injector));
-        if (scenario.hierarchy() != null) {
+        if (scenario.hasTree()) {
             all.addAll(tree.oneTree());
             if (swarm.allHonest()) {
                 all.add(tree.counted());

@@ -81,7 +81,7 @@ final class JobChecks implements Expectation {
             disturbedRound = round;
         }
         boolean calm = round > scenario.jobs().from() && round - disturbedRound > FORGET_ROUNDS;
-        if (calm && isReliable() && scenario.hierarchy() != null) {
+        if (calm && isReliable() && scenario.hasTree()) {
             leaders.check();
         } else {
             leaders.suspend();

@@ -38,7 +38,7 @@ final class LostGroupCheck implements Expectation {
         List<Fault> late = scenario.faults().stream()
                 .filter(fault -> fault.to() > scenario.lastFaultEnd() - CALM_ROUNDS_MIN)
                 .toList();
-        return scenario.hierarchy() != null && late.size() == 1 && late.getFirst() instanceof Fault.Forget forget
+        return scenario.hasTree() && late.size() == 1 && late.getFirst() instanceof Fault.Forget forget
                 ? new LostGroupCheck(swarm, forget.from())
                 : null;
     }

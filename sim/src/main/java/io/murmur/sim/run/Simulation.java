@@ -115,7 +115,7 @@ public final class Simulation {
                 || !scenario.faults().isEmpty()
                 || scenario.jobs().isSet()
                 || scenario.bootstrap() == Bootstrap.SEEDS;
-        sendRate = scenario.hierarchy() == null ? null : new SendRateChecker(settings.allowance());
+        sendRate = scenario.hasTree() ? new SendRateChecker(settings.allowance()) : null;
         checkers = new Checkers(
                 Bounds.of(
                                 settings,
@@ -352,7 +352,7 @@ public final class Simulation {
     }
 
     private void round() {
-        long cpu = swarm.counters().cpuNanos();
+        long cpu = swarm.cpuNanos();
         long wall = System.nanoTime();
         boolean injected = injector.inject();
         boolean flooded = writers.flood().write();
@@ -376,7 +376,7 @@ public final class Simulation {
             disturbed = swarm.rounds();
         }
         wallNanos += System.nanoTime() - wall;
-        cpuNanos += swarm.counters().cpuNanos() - cpu;
+        cpuNanos += swarm.cpuNanos() - cpu;
     }
 
     /** Records when the groups and the tree were first complete. */
@@ -395,7 +395,7 @@ public final class Simulation {
         return new Growth.Milestone(
                 swarm.rounds() - scenario.faultsEnd(),
                 now.sent() / agents,
-                now.cpuNanos() / agents / NANOS_PER_MICRO,
+                swarm.cpuNanos() / agents / NANOS_PER_MICRO,
                 wallNanos / NANOS);
     }
 
@@ -406,7 +406,7 @@ public final class Simulation {
             watchers.sample().update(swarm);
             checkers.check(sampled);
             watchers.removals().clear();
-            if (scenario.hierarchy() != null) {
+            if (scenario.hasTree()) {
                 cutOff.onRound(swarm, watchers.sample().unbiased());
             }
         });
@@ -527,7 +527,7 @@ public final class Simulation {
                 watchers.lies().count(),
                 checks.limits(),
                 checks.recovery().unrecovered(swarm.rounds() >= roundsMax),
-                scenario.hierarchy() == null ? null : cutOff.result(scenario),
+                scenario.hasTree() ? cutOff.result(scenario) : null,
                 checks.jobs(),
                 scenario.flood().isSet() ? writers.flood().summary() : null);
     }

@@ -368,9 +368,13 @@ public record Scenario(
         return AgentFactory.of(tuning.settings(fanout), hierarchy()).settings();
     }
 
-    /** Returns the settings of the tree, or null in a flat swarm. */
+    public boolean hasTree() {
+        return topology == Topology.HIERARCHICAL;
+    }
+
+    /** Builds the settings of the tree, which is too slow for every round. Returns null in a flat swarm. */
     public @Nullable HierarchySettings hierarchy() {
-        return topology == Topology.FLAT ? null : tuning.hierarchy();
+        return hasTree() ? tuning.hierarchy() : null;
     }
 
     /** Returns the number of places, including one for each job. */

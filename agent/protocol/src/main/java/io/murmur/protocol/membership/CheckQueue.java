@@ -131,8 +131,8 @@ final class CheckQueue implements AwaitedMembers.Checks {
 
     @Nullable
     Suspicion suspicion(long id) {
-        for (Check check : about(id)) {
-            if (check instanceof Suspicion suspicion) {
+        for (int i = 0; i < open.size() && open.get(i) instanceof Suspicion suspicion; i++) {
+            if (suspicion.claim.id() == id) {
                 return suspicion;
             }
         }

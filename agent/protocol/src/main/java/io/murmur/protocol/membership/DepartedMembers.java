@@ -12,6 +12,7 @@ import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.Message.Update;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -143,9 +144,10 @@ final class DepartedMembers {
                 .toList();
     }
 
-    /** Returns the ephemeral members that ended last, latest first. */
-    Stream<Member> lastEphemeral() {
+    /** Returns the ephemeral members that ended last, latest first. Only those with matching ids are looked up. */
+    Stream<Member> lastEphemeral(LongPredicate ids) {
         return all.reversed().stream()
+                .filter(gone -> ids.test(gone.id))
                 .flatMap(gone -> Stream.ofNullable(local.roster().find(gone.id)))
                 .filter(Member::ephemeral);
     }

@@ -9,6 +9,7 @@ import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.Message.Update;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /** Anti-entropy for membership: compares rosters by bucket checksums, and sends the members that a peer may lack. */
@@ -115,15 +116,14 @@ public final class RosterSync {
     public void compare(Message.Rosters message, Reply reply) {
         int bits = message.sums().bits();
         Sums mine = local.roster().sums(bits);
-        Predicate<Member> differs = member -> {
-            int bucket = Roster.bucket(member.id(), bits);
+        LongPredicate differs = id -> {
+            int bucket = Roster.bucket(id, bits);
             return mine.at(bucket) != message.sums().at(bucket);
         };
-        sendMembers(reply, member -> differs.test(member) && !hasEnded(member));
+        sendMembers(reply, member -> differs.test(member.id()) && !hasEnded(member));
         membership
                 .discovery()
-                .lastEphemeral()
-                .filter(differs)
+                .lastEphemeral(differs)
                 .limit(ENDED_MAX)
                 .forEach(member -> reply.add(new Message.Known(member)));
         if (!message.response()) {

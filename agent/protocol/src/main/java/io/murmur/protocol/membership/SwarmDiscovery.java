@@ -11,6 +11,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -187,8 +188,8 @@ public final class SwarmDiscovery {
         return departed != null && departed.mayBeLeaving(member);
     }
 
-    Stream<Member> lastEphemeral() {
-        return departed == null ? Stream.empty() : departed.lastEphemeral();
+    Stream<Member> lastEphemeral(LongPredicate ids) {
+        return departed == null ? Stream.empty() : departed.lastEphemeral(ids);
     }
 
     List<Member> justLeft() {
@@ -228,7 +229,7 @@ public final class SwarmDiscovery {
                         .address());
             }
             if (local.roster().ephemeral() == local.roster().live()) { // no lasting member joins the sides again
-                lastEphemeral()
+                lastEphemeral(_ -> true)
                         .filter(member -> member.status() == Status.DEAD)
                         .limit(DEAD_PER_ATTEMPT)
                         .forEach(member -> sendJoin(member.address()));

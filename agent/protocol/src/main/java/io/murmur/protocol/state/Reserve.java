@@ -52,7 +52,17 @@ public record Reserve(Trie<Entry> trie, long bytes) {
         OwnedName owned = OwnedName.read(key);
         return owned != null
                 && owned.isReserved()
-                && URGENT.stream().anyMatch(new String(owned.name(), StandardCharsets.ISO_8859_1)::startsWith);
+                && hasPrefix(new String(owned.name(), StandardCharsets.ISO_8859_1), URGENT);
+    }
+
+    /** A loop, because this runs for every owned entry that is sent. */
+    private static boolean hasPrefix(String name, List<String> prefixes) {
+        for (String prefix : prefixes) {
+            if (name.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Like {@link #isUrgent(byte[])}. */
@@ -71,7 +81,7 @@ public record Reserve(Trie<Entry> trie, long bytes) {
             byte[] value = entry.value();
             return value.length > 1 && (value[1] & EXPIRY_FLAG) != 0;
         }
-        return NAMES.stream().anyMatch(name::startsWith);
+        return hasPrefix(name, NAMES);
     }
 
     /** Returns the reserve of a state in which one entry replaces another. Null stands for no entry. */
