@@ -52,7 +52,8 @@ public final class Sample {
     public void start(Swarm swarm) {
         if (!complete && swarm.plan().hierarchy() != null) {
             swarm.inspect(index -> {
-                if (swarm.hierarchy(index) instanceof Hierarchy tree && tree.isElected()) {
+                Hierarchy tree = swarm.hierarchy(index);
+                if (tree != null && tree.isElected()) {
                     addLeader(index);
                 }
             });

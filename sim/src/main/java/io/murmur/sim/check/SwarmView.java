@@ -223,7 +223,8 @@ public class SwarmView implements ObservedSwarm {
 
     @Override
     public long group(int agent) {
-        return swarm.hierarchy(agent) instanceof Hierarchy hierarchy ? hierarchy.persistedGroup() : 0;
+        Hierarchy hierarchy = swarm.hierarchy(agent);
+        return hierarchy != null ? hierarchy.persistedGroup() : 0;
     }
 
     @Override
@@ -233,9 +234,8 @@ public class SwarmView implements ObservedSwarm {
 
     @Override
     public List<Long> led(int agent) {
-        return swarm.running(agent) && swarm.hierarchy(agent) instanceof Hierarchy hierarchy
-                ? hierarchy.led(swarm.nowNanos())
-                : List.of();
+        Hierarchy hierarchy = swarm.running(agent) ? swarm.hierarchy(agent) : null;
+        return hierarchy != null ? hierarchy.led(swarm.nowNanos()) : List.of();
     }
 
     @Override

@@ -151,9 +151,8 @@ public final class Forecaster {
     }
 
     private long groupOf(int index) {
-        Descriptor group = swarm.hierarchy(index) instanceof Hierarchy hierarchy
-                ? hierarchy.tree().unit(0)
-                : null;
+        Hierarchy hierarchy = swarm.hierarchy(index);
+        Descriptor group = hierarchy != null ? hierarchy.tree().unit(0) : null;
         return group == null ? 0 : group.group();
     }
 

@@ -67,7 +67,8 @@ public final class GroupChecker implements Expectation {
 
     private void forEachAgent(ObjIntConsumer<Hierarchy> action) {
         for (int index = 0; index < swarm.capacity(); index++) {
-            if (swarm.running(index) && swarm.hierarchy(index) instanceof Hierarchy hierarchy) {
+            Hierarchy hierarchy = swarm.running(index) ? swarm.hierarchy(index) : null;
+            if (hierarchy != null) {
                 action.accept(hierarchy, index);
             }
         }

@@ -59,7 +59,8 @@ final class LiveTree {
     LiveTree(Swarm swarm) {
         groupOf = new int[swarm.capacity()];
         for (int index = 0; index < groupOf.length; index++) {
-            if (swarm.hierarchy(index) instanceof Hierarchy hierarchy) {
+            Hierarchy hierarchy = swarm.hierarchy(index);
+            if (hierarchy != null) {
                 boolean runs = swarm.running(index);
                 List<Long> led = runs ? hierarchy.led(swarm.nowNanos()) : List.of();
                 groupOf[index] = add(

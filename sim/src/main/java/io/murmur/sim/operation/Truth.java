@@ -168,7 +168,8 @@ final class Truth {
             }
         }
         live.stream().forEach(index -> {
-            Roster roster = swarm.hierarchy(index) instanceof Hierarchy tree ? led.get(tree.persistedGroup()) : null;
+            Hierarchy tree = swarm.hierarchy(index);
+            Roster roster = tree != null ? led.get(tree.persistedGroup()) : null;
             if (roster != null && !roster.isLive(swarm.population().id(index))) {
                 doubtedRounds[index] = round;
             }

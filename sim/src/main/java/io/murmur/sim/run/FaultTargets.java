@@ -151,9 +151,8 @@ final class FaultTargets {
     }
 
     private boolean hasRole(int index, Fault.Role role) {
-        Descriptor group = swarm.hierarchy(index) instanceof Hierarchy hierarchy
-                ? hierarchy.tree().unit(0)
-                : null;
+        Hierarchy hierarchy = swarm.hierarchy(index);
+        Descriptor group = hierarchy != null ? hierarchy.tree().unit(0) : null;
         int node = group == null ? -1 : group.numberOf(swarm.population().id(index));
         return switch (role) {
             case AGENTS -> true;

@@ -46,7 +46,8 @@ final class LostGroupCheck implements Expectation {
     @Override
     public void check() {
         for (int index = 0; index < swarm.lasting() && swarm.rounds() <= forgetRound; index++) {
-            if (swarm.hierarchy(index) instanceof Hierarchy hierarchy) {
+            Hierarchy hierarchy = swarm.hierarchy(index);
+            if (hierarchy != null) {
                 for (int level = 0; level <= hierarchy.tree().top(); level++) {
                     Descriptor unit = hierarchy.tree().unit(level);
                     long id = level == 0 ? hierarchy.persistedGroup() : unit == null ? 0 : unit.group();

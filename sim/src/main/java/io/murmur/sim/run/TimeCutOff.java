@@ -25,9 +25,8 @@ public record TimeCutOff(double share, double peak, boolean overstated) {
             int members = 0;
             int cutOff = 0;
             for (int index : agents.toArray()) {
-                if (UpdateTracker.judged(swarm, index)
-                        && swarm.hierarchy(index) instanceof Hierarchy tree
-                        && tree.persistedGroup() != 0) {
+                Hierarchy tree = UpdateTracker.judged(swarm, index) ? swarm.hierarchy(index) : null;
+                if (tree != null && tree.persistedGroup() != 0) {
                     members++;
                     cutOff += tree.isCutOff() ? 1 : 0;
                 }
