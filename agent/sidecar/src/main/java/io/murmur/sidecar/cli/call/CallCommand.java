@@ -102,7 +102,7 @@ public final class CallCommand extends ApiCommand {
     public Integer call() {
         Duration wait = StepTimeout.duration("--timeout", timeout);
         if (wait.isZero() || wait.toNanos() > CallRequest.TIMEOUT_NANOS_MAX) {
-            throw new Failure(Failure.MISUSE, "--timeout must be 1ms to 1h");
+            throw Failure.misuse("--timeout must be 1ms to 1h");
         }
         String path =
                 (streams ? "/v1/call-streams" : "/v1/calls") + "?timeout=" + Client.escaped(timeout) + "&idempotent="
@@ -150,25 +150,25 @@ public final class CallCommand extends ApiCommand {
     private String callee() {
         if (!target.startsWith("@")) {
             if (agent != null && agent.isEmpty()) {
-                throw new Failure(Failure.MISUSE, "--agent needs a name or id");
+                throw Failure.misuse("--agent needs a name or id");
             }
             return "&service=" + Client.escaped(target) + (agent == null ? "" : "&agent=" + Client.escaped(agent));
         }
         if (agent != null) {
-            throw new Failure(Failure.MISUSE, "give either @AGENT, or a service and --agent");
+            throw Failure.misuse("give either @AGENT, or a service and --agent");
         }
         return "&agent=" + Client.escaped(target.substring(1));
     }
 
     private byte[] request() {
         if (body != null && file != null) {
-            throw new Failure(Failure.MISUSE, "give either a BODY or --file");
+            throw Failure.misuse("give either a BODY or --file");
         }
         byte[] bytes = body != null || (file == null && InputFile.isStandardInputATerminal())
                 ? Objects.requireNonNullElse(body, "").getBytes(StandardCharsets.UTF_8)
                 : new InputFile(Objects.requireNonNullElse(file, "-")).bytes();
         if (bytes.length > CallRequest.BODY_BYTES_MAX) {
-            throw new Failure(Failure.MISUSE, "a request can have at most 1 MiB, not " + bytes.length + " bytes");
+            throw Failure.misuse("a request can have at most 1 MiB, not " + bytes.length + " bytes");
         }
         return bytes;
     }

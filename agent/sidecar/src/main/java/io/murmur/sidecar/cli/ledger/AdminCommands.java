@@ -108,7 +108,7 @@ final class AdminCommands {
         @Override
         public Integer call() {
             if (force && revoked == null) {
-                throw new Failure(Failure.MISUSE, "--force needs --end");
+                throw Failure.misuse("--force needs --end");
             }
             if (revoked != null) {
                 client().delete("/v1/sessions/" + Client.escaped(revoked) + (force ? "?force=true" : ""), Map.of());

@@ -121,7 +121,7 @@ final class BackupCommands {
             String path = PATH + "/" + started.restore();
             try {
                 if (!upload(input, content, client, path + "/rows").equals(backup)) {
-                    throw new Failure(Failure.NEGATIVE, file + " changed during the restore");
+                    throw Failure.negative(file + " changed during the restore");
                 }
                 client.post(path + "/finish", new byte[0], STEP_TIMEOUT);
             } catch (Failure e) {
@@ -141,7 +141,7 @@ final class BackupCommands {
         }
 
         private static int shards(Client client) {
-            LedgerStatusDocument status = Json.read(client.get("/v1/ledger-status"), LedgerStatusDocument.class);
+            LedgerStatusDocument status = client.get("/v1/ledger-status", LedgerStatusDocument.class);
             if (status.shards().isEmpty()) {
                 throw new Failure(Failure.UNREACHABLE, String.join("; ", status.troubles()));
             }
@@ -221,7 +221,7 @@ final class BackupCommands {
                         members.stream().map(StoppedMember::survivor).toList(), MachineJars.load(jars)));
                 return 0;
             } catch (IOException | IllegalArgumentException e) {
-                throw new Failure(Failure.MISUSE, RaftHost.describe(e));
+                throw Failure.misuse(RaftHost.describe(e));
             } finally {
                 for (StoppedMember member : members) {
                     member.close();
@@ -231,10 +231,8 @@ final class BackupCommands {
 
         private void recover(LedgerRecovery recovery) {
             if (!allowMissing && !recovery.missing().isEmpty()) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        String.join("; ", recovery.missing())
-                                + ": pass more directories with --from, or give up those keys with --allow-missing");
+                throw Failure.negative(String.join("; ", recovery.missing())
+                        + ": pass more directories with --from, or give up those keys with --allow-missing");
             }
             var written = BackupFile.write(file, recovery::write);
             PrintWriter out = spec.commandLine().getOut();
@@ -287,8 +285,7 @@ final class BackupCommands {
             String response = client().post(
                             "/v1/ledger-erasures?deadline=" + Client.escaped(wait), new byte[0], Duration.ofMinutes(2));
             if (!show(response, ErasureDocument.class, Erase::print).complete()) {
-                throw new Failure(
-                        Failure.NEGATIVE, "not every replica has confirmed, so deleted values may still be on a disk");
+                throw Failure.negative("not every replica has confirmed, so deleted values may still be on a disk");
             }
             return 0;
         }

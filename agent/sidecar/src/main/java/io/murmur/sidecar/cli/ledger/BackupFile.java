@@ -51,7 +51,7 @@ final class BackupFile {
         try {
             return file.seekable();
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + why(e));
+            throw Failure.misuse("cannot read " + file + ": " + why(e));
         }
     }
 
@@ -60,11 +60,11 @@ final class BackupFile {
         try {
             return describe(BackupReader.read(Channels.newInputStream(content.position(0)), rows));
         } catch (BackupReader.DamagedException e) {
-            throw new Failure(Failure.NEGATIVE, file + " " + e.getMessage());
+            throw Failure.negative(file + " " + e.getMessage());
         } catch (LedgerException e) {
-            throw new Failure(Failure.NEGATIVE, file + " is incomplete: " + e.getMessage());
+            throw Failure.negative(file + " is incomplete: " + e.getMessage());
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + why(e));
+            throw Failure.misuse("cannot read " + file + ": " + why(e));
         }
     }
 
@@ -74,7 +74,7 @@ final class BackupFile {
      */
     static <T> Written<T> write(Path file, Content<T> content) {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
-            throw new Failure(Failure.MISUSE, file + " is not a regular file");
+            throw Failure.misuse(file + " is not a regular file");
         }
         try (DraftFile draft = new DraftFile(file, Readers.OWNER)) {
             draft.path().toFile().deleteOnExit();

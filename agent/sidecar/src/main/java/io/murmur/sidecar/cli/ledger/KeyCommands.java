@@ -57,10 +57,10 @@ final class KeyCommands {
         @Override
         public Integer call() {
             if ((value == null) == (file == null)) {
-                throw new Failure(Failure.MISUSE, "put needs either a VALUE or --file");
+                throw Failure.misuse("put needs either a VALUE or --file");
             }
             if (absent && version != null) {
-                throw new Failure(Failure.MISUSE, "--if-absent cannot be used with --if-match");
+                throw Failure.misuse("--if-absent cannot be used with --if-match");
             }
             byte[] bytes = value == null
                     ? new InputFile(String.valueOf(file)).bytes()
@@ -267,7 +267,7 @@ final class KeyCommands {
                     }
                 });
         if (!result.committed()) {
-            throw new Failure(Failure.NEGATIVE, "nothing was changed: " + result.reason());
+            throw Failure.negative("nothing was changed: " + result.reason());
         }
         return 0;
     }

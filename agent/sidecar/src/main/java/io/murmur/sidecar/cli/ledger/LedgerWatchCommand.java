@@ -68,7 +68,7 @@ final class LedgerWatchCommand extends ApiCommand {
         } catch (IllegalArgumentException | ArithmeticException _) {
             // Rejected below.
         }
-        throw new Failure(Failure.MISUSE, "--idle-timeout must be a duration from 1s to 1h, not " + idleTimeout);
+        throw Failure.misuse("--idle-timeout must be a duration from 1s to 1h, not " + idleTimeout);
     }
 
     private InputStream connect(Duration timeout) {
@@ -101,7 +101,7 @@ final class LedgerWatchCommand extends ApiCommand {
 
     private void print(String event, String data) {
         if (event.equals("reset")) {
-            throw new Failure(Failure.NEGATIVE, "changes were missed: list the keys again");
+            throw Failure.negative("changes were missed: list the keys again");
         }
         if (event.equals("unavailable")) {
             throw cutOff(Json.read(data, ResetDocument.class).reason());

@@ -90,7 +90,7 @@ public final class LockCommand extends ApiCommand {
         } catch (ChildProcess.CannotRunException e) {
             throw new Failure(e.exitCode(), String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+            throw Failure.misuse(String.valueOf(e.getMessage()));
         }
     }
 

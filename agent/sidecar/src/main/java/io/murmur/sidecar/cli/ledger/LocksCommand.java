@@ -38,7 +38,7 @@ final class LocksCommand extends ApiCommand {
     public Integer call() throws IOException {
         String selection = "prefix=" + Client.escaped(prefix);
         if (watch && paging.isSet()) {
-            throw new Failure(Failure.MISUSE, "--watch cannot be used with --limit or --after");
+            throw Failure.misuse("--watch cannot be used with --limit or --after");
         }
         if (watch) {
             return watch(this, selection, count);

@@ -75,8 +75,7 @@ final class ProofCommands {
         @Override
         public Integer call() {
             if (root == null && signers.isEmpty()) {
-                throw new Failure(
-                        Failure.MISUSE,
+                throw Failure.misuse(
                         "specify what you trust with --root or --signer: anyone can create a proof under their own root");
             }
             try {
@@ -89,7 +88,7 @@ final class ProofCommands {
                 }
                 return code;
             } catch (IllegalArgumentException e) {
-                throw new Failure(Failure.MISUSE, "the proof cannot be checked: " + e.getMessage());
+                throw Failure.misuse("the proof cannot be checked: " + e.getMessage());
             }
         }
 

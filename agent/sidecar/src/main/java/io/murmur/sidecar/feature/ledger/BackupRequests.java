@@ -31,8 +31,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
                         admin.restore().begin(body.counter(), body.margin(), body.shardBytes(), body.replace()))
                 .orElseThrow(() -> new ApiException(
                         ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed"));
-        return ApiResponse.json(
-                200,
+        return ApiResponse.ok(
                 new RestoreDocument(Encodings.hex(started.id()), started.version(), Long.toString(started.version())));
     }
 
@@ -76,7 +75,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
                         outcome.obstacle().isEmpty(),
                         outcome.obstacle().isEmpty() ? null : outcome.obstacle()))
                 .toList();
-        return ApiResponse.json(
-                200, new ErasureDocument(replicas.stream().allMatch(ErasedReplicaDocument::confirmed), replicas));
+        return ApiResponse.ok(
+                new ErasureDocument(replicas.stream().allMatch(ErasedReplicaDocument::confirmed), replicas));
     }
 }

@@ -42,19 +42,19 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         }
         ApiResponse response = request.accepts("application/octet-stream")
                 ? ApiResponse.bytes(found.value().toArray())
-                : ApiResponse.json(200, LedgerKeyDocument.of(found));
+                : ApiResponse.ok(LedgerKeyDocument.of(found));
         return withEtag(response, found);
     }
 
     ApiResponse put() throws ApiException {
         LedgerValue written = change(new LedgerStep.Put(LedgerCalls.name(request), Bytes.of(request.body())));
-        ApiResponse response = ApiResponse.json(200, LedgerKeyDocument.bare(written));
+        ApiResponse response = ApiResponse.ok(LedgerKeyDocument.bare(written));
         response.written = Long.toString(written.version());
         return withEtag(response, written);
     }
 
     ApiResponse delete() throws ApiException {
-        return ApiResponse.json(200, LedgerKeyDocument.bare(change(new LedgerStep.Delete(LedgerCalls.name(request)))));
+        return ApiResponse.ok(LedgerKeyDocument.bare(change(new LedgerStep.Delete(LedgerCalls.name(request)))));
     }
 
     private static ApiResponse withEtag(ApiResponse response, LedgerValue value) {
@@ -75,13 +75,13 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         LedgerResult result = calls.call(ledger -> ledger.transact(steps));
         if (!result.committed()) {
             LedgerKeyDocument found = result(steps.get(result.refusedStep()), result.last());
-            return ApiResponse.json(
-                    200, new TransactionResultDocument(false, result.refusedStep(), result.reason(), List.of(found)));
+            return ApiResponse.ok(
+                    new TransactionResultDocument(false, result.refusedStep(), result.reason(), List.of(found)));
         }
         List<LedgerKeyDocument> results = IntStream.range(0, steps.size())
                 .mapToObj(i -> result(steps.get(i), result.values().get(i)))
                 .toList();
-        ApiResponse response = ApiResponse.json(200, new TransactionResultDocument(true, null, null, results));
+        ApiResponse response = ApiResponse.ok(new TransactionResultDocument(true, null, null, results));
         response.keys = steps.stream()
                 .filter(StepRules::mayWrite)
                 .map(LedgerStep::key)
@@ -113,8 +113,8 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     private static ApiResponse page(LedgerPage page, @Nullable String snapshot) {
         List<LedgerKeyDocument> keys =
                 page.values().stream().map(LedgerKeyDocument::of).toList();
-        return ApiResponse.json(
-                200, new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor(), snapshot));
+        return ApiResponse.ok(
+                new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor(), snapshot));
     }
 
     ApiResponse watch(long heartbeatNanos) throws ApiException {
@@ -147,19 +147,15 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
                     ProblemKind.NOT_RUNNING,
                     "it cannot write the shard's root into the gossiped state now; see `murmur health`");
         }
-        return ApiResponse.json(
-                200,
-                LedgerProofDocument.of(
-                        proof, Entries.prove(anchor.state(), anchor.entry().keyBytes(), Scope.SWARM, Scope.SWARM)));
+        return ApiResponse.ok(LedgerProofDocument.of(
+                proof, Entries.prove(anchor.state(), anchor.entry().keyBytes(), Scope.SWARM, Scope.SWARM)));
     }
 
     ApiResponse status() {
         LedgerStatus status = calls.host().inspect();
-        return ApiResponse.json(
-                200,
-                new LedgerStatusDocument(
-                        status.ledger(),
-                        status.shards().stream().map(ShardDocument::of).toList(),
-                        status.troubles().stream().map(LedgerTrouble::message).toList()));
+        return ApiResponse.ok(new LedgerStatusDocument(
+                status.ledger(),
+                status.shards().stream().map(ShardDocument::of).toList(),
+                status.troubles().stream().map(LedgerTrouble::message).toList()));
     }
 }

@@ -31,23 +31,20 @@ import org.jspecify.annotations.Nullable;
 record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse sessions() throws ApiException {
-        return ApiResponse.json(
-                200,
-                new SessionsDocument(calls.call(Ledger::sessions).stream()
-                        .map(SessionDocument::of)
-                        .toList()));
+        return ApiResponse.ok(new SessionsDocument(
+                calls.call(Ledger::sessions).stream().map(SessionDocument::of).toList()));
     }
 
     ApiResponse open(String owner) throws ApiException {
         Duration ttl = request.duration(LedgerRoutes.TTL);
         boolean lockDelay = Boolean.parseBoolean(request.choice(LedgerRoutes.LOCK_DELAY));
         long session = calls.call(ledger -> ledger.openSession(ttl, lockDelay));
-        return ApiResponse.json(200, SessionDocument.of(new LedgerSession(session, owner, ttl)));
+        return ApiResponse.ok(SessionDocument.of(new LedgerSession(session, owner, ttl)));
     }
 
     ApiResponse renew() throws ApiException {
         long session = session(LedgerCalls.name(request));
-        return ApiResponse.json(200, SessionDocument.of(calls.call(ledger -> ledger.renewSession(session))));
+        return ApiResponse.ok(SessionDocument.of(calls.call(ledger -> ledger.renewSession(session))));
     }
 
     ApiResponse end() throws ApiException {
@@ -59,7 +56,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse holders() throws ApiException {
         String name = LedgerCalls.name(request);
-        return ApiResponse.json(200, LockDocument.of(calls.call(ledger -> ledger.lock(name))));
+        return ApiResponse.ok(LockDocument.of(calls.call(ledger -> ledger.lock(name))));
     }
 
     ApiResponse list() throws ApiException {
@@ -68,8 +65,8 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         String after = LedgerCalls.text(request, Parameter.AFTER);
         LockPage page = calls.call(ledger -> ledger.locks(prefix, after, limit));
         List<LockDocument> locks = page.locks().stream().map(LockDocument::of).toList();
-        return ApiResponse.json(
-                200, new LocksDocument(locks, page.more() ? locks.getLast().lock() : null));
+        return ApiResponse.ok(
+                new LocksDocument(locks, page.more() ? locks.getLast().lock() : null));
     }
 
     ApiResponse watch(long heartbeatNanos) throws ApiException {
@@ -98,7 +95,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
                         : LockOutcome.HELD);
         for (LedgerLock.Holder holder : lock.holders()) {
             if (holder.session() == session) {
-                return ApiResponse.json(200, PermitDocument.of(holder));
+                return ApiResponse.ok(PermitDocument.of(holder));
             }
         }
         String owners =
