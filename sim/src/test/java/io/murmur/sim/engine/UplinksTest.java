@@ -4,14 +4,13 @@ import static io.murmur.sim.engine.Rounds.advance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Records;
+import io.murmur.config.Copy;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.scenario.Network;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,9 +36,12 @@ final class UplinksTest {
     }
 
     private static Plan plan(int perMachine) {
-        Network slow = Records.copy(Network.LAN, Map.of("bandwidth", 100_000));
-        Plan plan = new Plan(0, 2, Settings.lan(), null, TimingKind.NETWORK, 1, 1, 2, slow.conditions(1));
-        MachinePlan machines = Records.copy(MachinePlan.NONE, Map.of("agents", perMachine));
-        return Records.copy(plan.withPairs(8), Map.of("machines", machines));
+        Network slow = Copy.with(Network.LAN, Network::bandwidth, 100_000);
+        Plan plan = Plans.plain(0, 2, Settings.lan(), null, TimingKind.NETWORK, 1, 1, 2, slow.conditions(1));
+        MachinePlan machines = Copy.with(MachinePlan.NONE, MachinePlan::agents, perMachine);
+        return Copy.of(plan)
+                .set(Plan::pairsMax, 8)
+                .set(Plan::machines, machines)
+                .build();
     }
 }
