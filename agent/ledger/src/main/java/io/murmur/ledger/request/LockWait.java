@@ -18,6 +18,7 @@ final class LockWait {
     private final ShardCommand.Acquire request;
     private final Supplier<RequestContext> context;
     private final RequestContext waitDeadline;
+    private final long sinceNanos = System.nanoTime();
     private final CompletableFuture<LedgerLock> result = new CompletableFuture<>();
 
     /** Whether the session was seen without a permit. If so, any permit that it holds later came from this wait. */
@@ -49,15 +50,18 @@ final class LockWait {
             } else if (stays && lock.token(request.session()).isEmpty()) {
                 queued = true;
                 awaitTurn(position);
-            } else if (!result.complete(SessionCalls.forClients(lock))) {
-                withdraw();
+            } else {
+                lanes.waiters().onGranted(lock);
+                if (!result.complete(SessionCalls.forClients(lock))) {
+                    withdraw();
+                }
             }
         });
     }
 
     private void awaitTurn(long position) {
         var _ = lanes.waiters()
-                .await(request.name(), request.session(), position)
+                .await(request.name(), request.session(), sinceNanos, position)
                 .completeOnTimeout(false, waitDeadline.endNanos() - System.nanoTime(), TimeUnit.NANOSECONDS)
                 .thenRun(this::tryAcquire);
     }

@@ -1,11 +1,15 @@
 package io.murmur.ledger.request;
 
+import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.state.BlockedWaiters;
 import io.murmur.ledger.state.ChangeFeed;
+import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.Sharding;
 import io.murmur.ledger.state.StepRules;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +28,15 @@ public final class LockWaiters {
     /** Half of the time after which a shard drops a waiter that has not retried. */
     public static final long RENEW_MILLIS = 1500;
 
-    private record Waiter(long session, long position, CompletableFuture<Boolean> woken) {}
+    private record Waiter(long session, long sinceNanos, long position, CompletableFuture<Boolean> woken) {}
 
     /** The waiters of a lock that is being polled, and the latest response. */
     private static final class Poll {
         final List<Waiter> waiters = new ArrayList<>();
         BlockedWaiters blocked;
+        /** The lock after this agent's latest grant. */
+        @Nullable
+        LedgerLock granted;
 
         /** The poll misses earlier changes, so a waiter that was refused before this position retries at once. */
         Poll(long position) {
@@ -45,8 +52,8 @@ public final class LockWaiters {
     }
 
     /** Completes when a session that got no permit at a position should retry. */
-    CompletableFuture<Boolean> await(String lock, long session, long position) {
-        Waiter waiter = new Waiter(session, position, new CompletableFuture<>());
+    CompletableFuture<Boolean> await(String lock, long session, long sinceNanos, long position) {
+        Waiter waiter = new Waiter(session, sinceNanos, position, new CompletableFuture<>());
         Poll poll;
         boolean first;
         synchronized (this) {
@@ -61,6 +68,36 @@ public final class LockWaiters {
             follow(lock, poll, position);
         }
         return waiter.woken;
+    }
+
+    synchronized void onGranted(LedgerLock lock) {
+        Poll poll = polls.get(lock.name());
+        if (poll != null) {
+            poll.granted = lock;
+        }
+    }
+
+    /**
+     * Submits a command that frees a session's permits. The oldest waiter here retries in the same batch, so if it is
+     * next, the handover takes one log entry instead of two.
+     */
+    CompletableFuture<Boolean> free(long session, ShardCommand command, RequestContext context) {
+        List<Waiter> next = new ArrayList<>();
+        synchronized (this) {
+            for (Poll poll : polls.values()) {
+                if (poll.granted != null && poll.granted.token(session).isPresent() && !poll.waiters.isEmpty()) {
+
+                    next.add(Collections.min(poll.waiters, Comparator.comparingLong(Waiter::sinceNanos)));
+                    poll.waiters.remove(next.getLast());
+                }
+            }
+        }
+        List<CompletableFuture<Boolean>> freed = new ArrayList<>();
+        lanes.together(Sharding.LOCK_SHARD, () -> {
+            freed.add(lanes.flag(Sharding.LOCK_SHARD, command, context));
+            wake(next);
+        });
+        return freed.getFirst();
     }
 
     /** Makes all waiters retry together, which keeps their places. The owner calls it every {@link #RENEW_MILLIS}. */

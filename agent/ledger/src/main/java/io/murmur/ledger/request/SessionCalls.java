@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
  *   <li>A revoked session holds a lock whose name no client can use. That lock disappears with the session.
  * </ul>
  */
-record SessionCalls(ShardCalls shards, RequestContext context) {
+record SessionCalls(ShardLanes shards, RequestContext context) {
     private static final String LOCK_DELAY = " (lock delay)";
 
     CompletableFuture<Long> open(String agent, Duration ttl, boolean lockDelay) {
@@ -41,7 +41,7 @@ record SessionCalls(ShardCalls shards, RequestContext context) {
     }
 
     CompletableFuture<Boolean> close(long id) {
-        return shards.flag(Sharding.LOCK_SHARD, new ShardCommand.CloseSession(id), context);
+        return shards.waiters().free(id, new ShardCommand.CloseSession(id), context);
     }
 
     CompletableFuture<Boolean> revoke(long id) {

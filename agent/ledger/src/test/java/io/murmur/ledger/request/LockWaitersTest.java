@@ -135,6 +135,31 @@ class LockWaitersTest {
     }
 
     @Test
+    void aHandoverWithinAnAgentCostsOneBatch() {
+        List<Contender> queue = new ArrayList<>();
+        for (int i = 0; i < 9; i++) {
+            queue.add(contend(0, 1));
+            deliverAll();
+        }
+        close(queue.getFirst());
+        deliverAll();
+        batches = 0;
+        for (int next = 2; next < queue.size(); next++) {
+            assertFalse(queue.get(next).lock.isDone());
+            var closed =
+                    new SessionCalls(agents.getFirst(), RequestContext.within(LONG)).close(queue.get(next - 1).session);
+            deliverAll();
+            assertTrue(closed.resultNow());
+            assertTrue(queue.get(next)
+                    .lock
+                    .resultNow()
+                    .token(queue.get(next).session)
+                    .isPresent());
+            assertEquals(next - 1, batches);
+        }
+    }
+
+    @Test
     void aLeaderThatNamesNoBlockedWaitersStillPassesTheLockOn() {
         namesBlockedWaiters = false;
         passInOrder(queue(1), 1);
@@ -150,6 +175,19 @@ class LockWaitersTest {
             assertEquals(round * agents.size(), batches);
         }
         passInOrder(queue, 1);
+    }
+
+    @Test
+    void aWaiterThatRetriesWithAReleaseDoesNotOvertakeAnotherAgent() {
+        List<Contender> queue = queue(1);
+        for (int next = 1; next < queue.size(); next++) {
+            ShardLanes agent = agents.get((next - 1) % agents.size());
+            var _ = new SessionCalls(agent, RequestContext.within(LONG)).close(queue.get(next - 1).session);
+            deliverAll();
+            assertTrue(queue.get(next).lock.isDone());
+            assertEquals(
+                    next + 1, queue.stream().filter(each -> each.lock.isDone()).count());
+        }
     }
 
     @Test
@@ -170,8 +208,8 @@ class LockWaitersTest {
         close(queue.getFirst());
         deliverAll();
         LockWaiters waiters = agents.getFirst().waiters();
-        assertTrue(waiters.await("l", queue.get(1).session, refused).isDone());
-        assertFalse(waiters.await("l", queue.get(2).session, refused).isDone());
+        assertTrue(waiters.await("l", queue.get(1).session, 0, refused).isDone());
+        assertFalse(waiters.await("l", queue.get(2).session, 0, refused).isDone());
     }
 
     @Test
@@ -189,7 +227,12 @@ class LockWaitersTest {
                     open.add(contend(random.nextInt(2), 1));
                 } else if (choice == 1 && !holders.isEmpty()) {
                     open.remove(holders.getFirst());
-                    close(holders.getFirst());
+                    if (random.nextBoolean()) {
+                        close(holders.getFirst());
+                    } else {
+                        var _ = new SessionCalls(agents.get(random.nextInt(2)), RequestContext.within(LONG))
+                                .close(holders.getFirst().session);
+                    }
                 } else if (!messages.isEmpty()) {
                     deliverOne();
                 }
