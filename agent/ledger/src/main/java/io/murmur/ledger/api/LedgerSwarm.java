@@ -16,7 +16,7 @@ public interface LedgerSwarm {
     /** Publishes this agent's member record (about 100 bytes). Called again until {@link #agents} returns it. */
     void announce(Bytes card);
 
-    /** Returns the agents that have a member record, including this one. Called about ten times a second. */
+    /** Returns the agents that have a member record, including this one. Called four times a second. */
     List<Announced> agents();
 
     /**

@@ -43,6 +43,8 @@ final class ReplicaEraser {
     /** Lets connected watches and retries consume the changes and results before they are discarded. */
     private static final long GRACE_NANOS = 1_000_000_000;
 
+    private static final long READ_MILLIS_MAX = 10_000;
+
     private final AdminLinks links;
     private final Path directory;
     private final Deadlines deadlines;
@@ -51,6 +53,7 @@ final class ReplicaEraser {
     private volatile long erasedIndex = -1;
     private volatile String progress = "it has not started";
     private long restores;
+    private long nextReadNanos = System.nanoTime();
 
     ReplicaEraser(AdminLinks links, Path directory, Duration eraseAfter, Supplier<Optional<ShardReplica>> running) {
         this.links = links;
@@ -83,9 +86,12 @@ final class ReplicaEraser {
             } else if (restored > restores) {
                 // The log still has the values that the restore replaced.
                 erase(replica, -1, 0);
-            } else {
+            } else if (System.nanoTime() - nextReadNanos >= 0) {
                 LastErasure last = last(replica);
-                if (deadlines.isDue(last.epochMillis())) {
+                long leftMillis = deadlines.leftMillis(last.epochMillis());
+                // The file is read again early, because the clock may be set, or the replica replaced.
+                nextReadNanos = System.nanoTime() + Math.clamp(leftMillis / 2, 0, READ_MILLIS_MAX) * 1_000_000;
+                if (leftMillis <= 0) {
                     erase(replica, -1, last.position());
                 }
             }

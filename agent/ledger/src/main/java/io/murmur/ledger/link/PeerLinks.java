@@ -12,22 +12,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
@@ -46,6 +52,10 @@ public final class PeerLinks implements AutoCloseable {
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName(SERVICE + "/Ask")
             .build();
+
+    private static final RecordFormat<Witness> WITNESS_FORMAT = new RecordFormat<>(Witness.class);
+    private static final Metadata.Key<byte[]> WITNESS =
+            Metadata.Key.of("murmur-witness-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
     private record Connection(
             ManagedChannel channel, AtomicLong triedNanos, AtomicLong connectStartNanos, AtomicBoolean used) {
@@ -74,8 +84,20 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /** Returns a service that passes requests to a handler, which must not block. */
-    public static ServerServiceDefinition service(Function<PeerRequest, CompletableFuture<PeerReply>> handler) {
-        ServerCalls.UnaryMethod<PeerRequest, PeerReply> method = (request, caller) -> {
+    public static ServerServiceDefinition service(
+            BiFunction<PeerRequest, Optional<Witness>, CompletableFuture<PeerReply>> handler) {
+        return ServerServiceDefinition.builder(SERVICE)
+                .addMethod(ASK, (call, headers) -> {
+                    Optional<Witness> witness =
+                            Optional.ofNullable(headers.get(WITNESS)).map(WITNESS_FORMAT::decode);
+                    return unary(request -> handler.apply(request, witness)).startCall(call, headers);
+                })
+                .build();
+    }
+
+    private static ServerCallHandler<PeerRequest, PeerReply> unary(
+            Function<PeerRequest, CompletableFuture<PeerReply>> handler) {
+        return ServerCalls.asyncUnaryCall((request, caller) -> {
             var _ = handler.apply(request).whenComplete((reply, failure) -> {
                 if (failure == null) {
                     caller.onNext(reply);
@@ -85,19 +107,19 @@ public final class PeerLinks implements AutoCloseable {
                             Status.ABORTED.withDescription(failure.getMessage()).asException());
                 }
             });
-        };
-        return ServerServiceDefinition.builder(SERVICE)
-                .addMethod(ASK, ServerCalls.asyncUnaryCall(method))
-                .build();
+        });
     }
 
     /** Sends a request if connected. Otherwise returns {@code Declined}, so the caller knows that nothing was sent. */
-    public CompletableFuture<PeerReply> send(String address, PeerRequest request, Duration timeout) {
+    public CompletableFuture<PeerReply> send(
+            String address, PeerRequest request, Optional<Witness> witness, Duration timeout) {
         ManagedChannel channel = channel(address);
         if (channel == null || channel.getState(true) != ConnectivityState.READY) {
             return CompletableFuture.completedFuture(new PeerReply.Declined("no connection to " + address));
         }
-        return call(channel, request, timeout);
+        Metadata headers = new Metadata();
+        witness.ifPresent(it -> headers.put(WITNESS, WITNESS_FORMAT.encode(it)));
+        return call(channel, request, headers, timeout);
     }
 
     /** Connects, sends a request and waits. A failure returns {@code Declined}, so the request must be idempotent. */
@@ -106,7 +128,7 @@ public final class PeerLinks implements AutoCloseable {
         if (channel == null) {
             return new PeerReply.Declined("no connection to " + address);
         }
-        return call(channel, request, timeout)
+        return call(channel, request, new Metadata(), timeout)
                 .exceptionally(failure -> failed(address, failure))
                 .join();
     }
@@ -129,7 +151,8 @@ public final class PeerLinks implements AutoCloseable {
         return new PeerReply.Declined(address + " does not answer: " + why);
     }
 
-    private static CompletableFuture<PeerReply> call(ManagedChannel channel, PeerRequest request, Duration timeout) {
+    private static CompletableFuture<PeerReply> call(
+            ManagedChannel channel, PeerRequest request, Metadata headers, Duration timeout) {
         CompletableFuture<PeerReply> reply = new CompletableFuture<>();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
         StreamObserver<PeerReply> observer = new StreamObserver<>() {
@@ -150,8 +173,10 @@ public final class PeerLinks implements AutoCloseable {
             @Override
             public void onCompleted() {}
         };
+        ClientInterceptor withHeaders = MetadataUtils.newAttachHeadersInterceptor(headers);
         // Without its own context, a call inherits the deadline of the call that this thread is serving.
-        Context.ROOT.run(() -> ClientCalls.asyncUnaryCall(channel.newCall(ASK, options), request, observer));
+        Context.ROOT.run(
+                () -> ClientCalls.asyncUnaryCall(withHeaders.interceptCall(ASK, options, channel), request, observer));
         return reply;
     }
 

@@ -2,6 +2,7 @@ package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.Witness;
 import io.murmur.ledger.raft.Leadership;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.state.CommandBatch;
@@ -14,7 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Serves batches of reads at a leader, without a log entry. One round of {@link LeadershipCheck} runs at a time, for
- * the batches that arrived before it began. Whatever it does not confirm goes through the log.
+ * the batches that arrived before it began, unless each has a sufficient {@link Witness}. Whatever is not confirmed
+ * goes through the log.
  *
  * <p>An earlier round would not exclude a leader that was elected, and acknowledged a write, before the batch arrived.
  * A read leaves no entry, so a write whose outcome is unknown may still be applied after it.
@@ -22,7 +24,7 @@ import java.util.function.Supplier;
 final class BatchReader {
     private static final int QUEUE_BYTES_MAX = 8 << 20;
 
-    private record Read(CommandBatch batch, CompletableFuture<PeerReply> reply) {}
+    private record Read(CommandBatch batch, Optional<Witness> witness, CompletableFuture<PeerReply> reply) {}
 
     private final Supplier<Optional<ShardReplica>> leading;
     private final LeadershipCheck check;
@@ -35,8 +37,8 @@ final class BatchReader {
         this.check = check;
     }
 
-    CompletableFuture<PeerReply> offer(CommandBatch batch) {
-        Read read = new Read(batch, new CompletableFuture<>());
+    CompletableFuture<PeerReply> offer(CommandBatch batch, Optional<Witness> witness) {
+        Read read = new Read(batch, witness, new CompletableFuture<>());
         synchronized (this) {
             if (queuedBytes > QUEUE_BYTES_MAX) {
                 return CompletableFuture.completedFuture(new PeerReply.Declined("the leader is overloaded"));
@@ -69,11 +71,15 @@ final class BatchReader {
         }
     }
 
+    private static boolean isWitnessed(List<Read> reads, Leadership claim) {
+        return reads.stream().allMatch(read -> LeadershipCheck.suffices(read.witness, claim));
+    }
+
     private void serve(List<Read> reads) throws InterruptedException {
         ShardReplica replica =
                 leading.get().orElseThrow(() -> new IllegalStateException("the leader has stepped down"));
         Optional<Leadership> claim = replica.leadership();
-        boolean confirmed = claim.isPresent() && check.confirms(claim.get());
+        boolean confirmed = claim.isPresent() && (isWitnessed(reads, claim.get()) || check.confirms(claim.get()));
         for (Read read : reads) {
             Optional<List<ShardAnswer>> answers = confirmed ? replica.query(read.batch, claim.get()) : Optional.empty();
             if (answers.isPresent()) {

@@ -49,7 +49,6 @@ final class JoinedLedger {
 
     void start(PeriodicTasks tasks) {
         LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
-        tasks.repeat("expiring requests", -1, degraded, 50, lanes::expire);
         tasks.repeat("renewing waits for locks", -1, degraded, LockWaiters.RENEW_MILLIS, lanes.waiters()::renew);
         tasks.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
         tasks.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
@@ -57,7 +56,7 @@ final class JoinedLedger {
         adminService.start(tasks);
         for (ReplicaSlot slot : slots) {
             ShardMaintenance maintenance = new ShardMaintenance(node, slot, lanes);
-            tasks.repeat("running the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::reconcile);
+            tasks.repeat("running the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 250, slot::reconcile);
             tasks.repeat("taking a snapshot", slot.shard(), LedgerTrouble.Cause.STORAGE, 500, slot::compact);
             tasks.repeat(
                     "moving a replica", slot.shard(), degraded, 250, new ShardMover(node, charter, slot)::reconcile);

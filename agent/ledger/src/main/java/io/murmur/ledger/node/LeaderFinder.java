@@ -3,9 +3,12 @@ package io.murmur.ledger.node;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.link.ReplicaReport;
+import io.murmur.ledger.link.Witness;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.request.ShardRoutes;
+import io.murmur.ledger.state.CommandBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +47,7 @@ final class LeaderFinder implements ShardRoutes {
         PeerRequest request = new PeerRequest(peer.id(), charter.ledger(), shard, body);
         CompletableFuture<PeerReply> sent = peer.equals(node.self())
                 ? local.apply(request).orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                : node.links().send(node.agents().locate(peer).address(), request, timeout);
+                : node.links().send(node.agents().locate(peer).address(), request, witness(shard, peer, body), timeout);
         return sent.whenComplete((reply, failure) -> {
             if (failure != null || reply instanceof PeerReply.Declined) {
                 leaders.remove(shard, peer);
@@ -52,6 +55,17 @@ final class LeaderFinder implements ShardRoutes {
                 leaders.put(shard, reply instanceof PeerReply.Elsewhere(LedgerPeer leader) ? leader : peer);
             }
         });
+    }
+
+    /** Reads the term anew for each attempt, since it must be from after the reads were requested. */
+    private Optional<Witness> witness(int shard, LedgerPeer leader, PeerRequest.Body body) {
+        return body instanceof PeerRequest.Submit(CommandBatch batch)
+                        && !batch.needsEntry()
+                        && ShardInspector.reply(node, slots.get(shard))
+                                instanceof PeerReply.Inspected(ReplicaReport report)
+                        && report.leader().equals(leader.id())
+                ? Optional.of(new Witness(node.self().id(), report.term()))
+                : Optional.empty();
     }
 
     Optional<LedgerPeer> leader(int shard) {

@@ -2,12 +2,14 @@ package io.murmur.ledger.node;
 
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.ReplicaReport;
+import io.murmur.ledger.link.Witness;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.Leadership;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,15 @@ final class LeadershipCheck {
         this.inspect = inspect;
         this.hedgeDelay = hedgeDelay;
         this.timeout = timeout;
+    }
+
+    /** Returns whether the leader and the sender of a batch are a majority in the claim's term, so it needs no round. */
+    static boolean suffices(Optional<Witness> witness, Leadership claim) {
+        return witness.isPresent()
+                && witness.get().term() == claim.term()
+                && claim.followers().size() <= 2
+                && claim.followers().stream()
+                        .anyMatch(peer -> peer.id().equals(witness.get().member()));
     }
 
     /** Runs one round, which counts only the responses to its own requests. */

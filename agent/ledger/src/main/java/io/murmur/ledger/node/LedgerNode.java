@@ -55,7 +55,7 @@ public final class LedgerNode implements AutoCloseable {
                 swarm.objectScale());
         founding = new LedgerFounding(node);
         handler = new PeerRequestHandler(node, founding);
-        host = new RaftHost(settings, file.self(), tls, PeerLinks.service(handler::handle));
+        host = new RaftHost(settings, file.self(), tls, PeerLinks.service(handler::receive));
         connections = host.redirect(agents::locate);
         keys = new KeyRotationWatcher(node, connections, tls);
         tasks = new PeriodicTasks(node.troubles());
@@ -100,13 +100,13 @@ public final class LedgerNode implements AutoCloseable {
                 "reading the swarm",
                 -1,
                 LedgerTrouble.Cause.DEGRADED,
-                100,
+                250,
                 () -> node.agents().refresh(node.ownRecord()));
         tasks.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
         tasks.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::poll);
         tasks.repeat("checking admission", -1, LedgerTrouble.Cause.DEGRADED, 250, this::reportExclusion);
         if (joined == null) {
-            tasks.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::tryJoin);
+            tasks.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 250, this::tryJoin);
         }
     }
 

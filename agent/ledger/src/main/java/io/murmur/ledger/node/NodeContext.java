@@ -11,6 +11,7 @@ import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.raft.ReplicaAssignment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -45,7 +46,10 @@ record NodeContext(
     /** Sends a request to another agent, if connected. */
     CompletableFuture<PeerReply> send(LedgerPeer peer, int shard, PeerRequest.Body body, Duration timeout) {
         return links.send(
-                agents.locate(peer).address(), new PeerRequest(peer.id(), file.ledger(), shard, body), timeout);
+                agents.locate(peer).address(),
+                new PeerRequest(peer.id(), file.ledger(), shard, body),
+                Optional.empty(),
+                timeout);
     }
 
     /** Sends a request to another agent and waits for the reply. */

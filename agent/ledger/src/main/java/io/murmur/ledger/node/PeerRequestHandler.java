@@ -7,6 +7,7 @@ import io.murmur.ledger.backup.ReplicaAdmin;
 import io.murmur.ledger.link.AdminRequest;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.link.Witness;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardReplica;
@@ -44,7 +45,18 @@ final class PeerRequestHandler {
         slots = all;
     }
 
+    /** Handles a request on an event loop. Appending takes Ratis's locks, so a write moves to another thread. */
+    CompletableFuture<PeerReply> receive(PeerRequest request, Optional<Witness> witness) {
+        return request.body() instanceof PeerRequest.Submit(CommandBatch batch) && batch.needsEntry()
+                ? CompletableFuture.completedFuture(request).thenComposeAsync(this::handle, LedgerThreads.POOL)
+                : handle(request, witness);
+    }
+
     CompletableFuture<PeerReply> handle(PeerRequest request) {
+        return handle(request, Optional.empty());
+    }
+
+    private CompletableFuture<PeerReply> handle(PeerRequest request, Optional<Witness> witness) {
         if (!request.to().equals(node.self().id())) {
             return decline("another member has its address now");
         }
@@ -55,7 +67,7 @@ final class PeerRequestHandler {
             case PeerRequest.Dismiss dismiss -> atSlot(request, slot -> async(() -> slot.dismiss(dismiss)));
             case PeerRequest.Submit(CommandBatch batch)
             when !batch.needsEntry() ->
-                atLeader(request, replica -> slots.get(replica.shard()).reader().offer(batch));
+                atLeader(request, replica -> slots.get(replica.shard()).reader().offer(batch, witness));
             case PeerRequest.Submit(CommandBatch batch) -> atLeader(request, replica -> replica.submit(batch));
             case PeerRequest.Follow(String prefix, long after) ->
                 atLeader(request, replica -> async(() -> new PeerReply.Changes(replica.follow(prefix, after))));

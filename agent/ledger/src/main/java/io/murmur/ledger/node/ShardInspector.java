@@ -32,6 +32,9 @@ final class ShardInspector {
     /** A follower learns of a commit with the next heartbeat, so it gets this long to catch up. */
     private static final long CATCH_UP_NANOS = 3_000_000_000L;
 
+    /** How long a leader trusts an inspection without findings, while its followers answer heartbeats. */
+    private static final long TRUST_NANOS = 5_000_000_000L;
+
     private static final long POLL_NANOS = 100_000_000;
     private static final long RECONNECT_NANOS = 250_000_000;
 
@@ -45,6 +48,8 @@ final class ShardInspector {
     private volatile @Nullable LedgerPeer lastLeader;
     /** Starts in the future, because the replicas of a new ledger take seconds to start. */
     private long healthyNanos = System.nanoTime() + Duration.ofSeconds(15).toNanos();
+
+    private long trustedUntilNanos = System.nanoTime();
 
     ShardInspector(NodeContext node, Charter charter, ReplicaSlot slot) {
         this.node = node;
@@ -85,8 +90,12 @@ final class ShardInspector {
      */
     void monitor() {
         LedgerTrouble trouble = null;
-        if (slot.leading().isPresent()) {
-            trouble = inspect().trouble();
+        Optional<ShardReplica> leading = slot.leading();
+        if (leading.isPresent()) {
+            if (System.nanoTime() - trustedUntilNanos >= 0 || hasSilentFollower(leading.get())) {
+                trouble = inspect().trouble();
+                trustedUntilNanos = System.nanoTime() + (trouble == null ? TRUST_NANOS : 0);
+            }
         } else if (!isMember() && !hasLeader()) {
             trouble = Optional.ofNullable(inspect().trouble())
                     .filter(found -> found.cause() == LedgerTrouble.Cause.NO_LEADER)
@@ -98,6 +107,11 @@ final class ShardInspector {
         } else if (System.nanoTime() - healthyNanos > node.electionTimeouts(5).toNanos()) {
             node.troubles().raise(SOURCE, slot.shard(), trouble.cause(), trouble.message());
         }
+    }
+
+    private boolean hasSilentFollower(ShardReplica leader) {
+        return leader.group().timeSinceResponse().values().stream()
+                .anyMatch(silence -> silence.compareTo(node.electionTimeouts(1)) > 0);
     }
 
     private boolean isMember() {

@@ -6,6 +6,7 @@ import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerThreads;
+import io.murmur.ledger.link.PeerLinks;
 import io.murmur.ledger.link.RemovedKeyGuard;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.placement.Charter;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -35,6 +37,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ExitUtils;
@@ -60,6 +64,8 @@ public final class RaftHost implements AutoCloseable {
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, _) -> builder.addService(service)
+                        .directExecutor()
+                        .callExecutor(RaftHost::executor)
                         .intercept(gate)
                         .intercept(new RemovedKeyGuard(tls))
                         .keepAliveTime(30, TimeUnit.SECONDS));
@@ -76,6 +82,13 @@ public final class RaftHost implements AutoCloseable {
         RaftServerConfigKeys.setStorageDir(
                 server.getProperties(),
                 List.of(settings.directory().resolve(SHARDS).toFile()));
+    }
+
+    /** Ratis's handlers block. The ledger's own do not, and stay on the event loop. */
+    private static Executor executor(ServerCall<?, ?> call, Metadata headers) {
+        return PeerLinks.SERVICE.equals(call.getMethodDescriptor().getServiceName())
+                ? Runnable::run
+                : LedgerThreads.POOL;
     }
 
     public void listen() throws IOException {

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * Queues this agent's commands for one shard. One batch is in flight at a time, and the next includes all that waited.
@@ -39,6 +41,7 @@ final class ShardLane {
     private static final int OPEN_BYTES_MAX = 32 << 20;
     private static final int COMMAND_BYTES = 512;
     private static final int RETRY_MILLIS = 15;
+    private static final int EXPIRY_MILLIS_MIN = 25;
     private static final int PARKED_MILLIS_MAX = 50;
     private static final int RESTORING_MILLIS = 250;
 
@@ -71,6 +74,8 @@ final class ShardLane {
     private List<Waiting> sent = List.of();
     private long sequence;
     private boolean busy;
+    private boolean expiring;
+    private long expiryNanos;
     private volatile boolean closed;
     private volatile String lastError = "no answer";
 
@@ -86,6 +91,7 @@ final class ShardLane {
             fail(waiting, LedgerException.Reason.BUSY, "too many requests wait for shard " + shard);
         } else {
             enqueue(waiting);
+            expireIn(context.endNanos() - System.nanoTime());
         }
         return waiting.answer;
     }
@@ -234,8 +240,35 @@ final class ShardLane {
                 () -> fail(waiting, failed.reason(), failed.message()));
     }
 
+    /** One timer, for the earliest deadline, serves all commands. An idle lane has none. */
+    private synchronized void expireIn(long nanos) {
+        int millis = Math.clamp(Math.ceilDiv(nanos, 1_000_000), EXPIRY_MILLIS_MIN, Integer.MAX_VALUE);
+        long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        // Deadlines that are close together share a timer.
+        if (!expiring || TimeUnit.NANOSECONDS.toMillis(expiryNanos - dueNanos) > EXPIRY_MILLIS_MIN) {
+            expiring = true;
+            expiryNanos = dueNanos;
+            after(millis, () -> {
+                expire();
+                scheduleNextExpiry(dueNanos);
+            });
+        }
+    }
+
+    private synchronized void scheduleNextExpiry(long firedNanos) {
+        if (firedNanos == expiryNanos) {
+            expiring = false;
+            Stream.of(queue, parked, sent)
+                    .flatMap(Collection::stream)
+                    .filter(waiting -> !waiting.answer.isDone())
+                    .mapToLong(waiting -> waiting.context.endNanos() - System.nanoTime())
+                    .min()
+                    .ifPresent(this::expireIn);
+        }
+    }
+
     /** Fails the commands whose deadline has passed. */
-    void expire() {
+    private void expire() {
         List<Waiting> unsent = new ArrayList<>();
         List<Waiting> inDoubt;
         synchronized (this) {

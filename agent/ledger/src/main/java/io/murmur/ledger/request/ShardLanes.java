@@ -88,11 +88,6 @@ public final class ShardLanes implements ShardCalls {
         return routes;
     }
 
-    /** Fails the commands whose deadline has passed. The owner calls it many times a second. */
-    public void expire() {
-        lanes.forEach(ShardLane::expire);
-    }
-
     public void close() {
         closed = true;
         lanes.forEach(ShardLane::close);

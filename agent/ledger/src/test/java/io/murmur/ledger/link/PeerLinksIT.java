@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +34,7 @@ class PeerLinksIT {
         for (int attempt = 0; attempt < 300; attempt++) {
             assertInstanceOf(
                     PeerReply.Declined.class,
-                    links.send("127.0.0.1:" + server.getLocalPort(), REQUEST, Duration.ofSeconds(1))
+                    links.send("127.0.0.1:" + server.getLocalPort(), REQUEST, Optional.empty(), Duration.ofSeconds(1))
                             .join());
             try {
                 return server.accept();

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.ReplicaReport;
+import io.murmur.ledger.link.Witness;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.Leadership;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -65,6 +67,22 @@ class LeadershipCheckTest {
                             check(number -> ((loyal >> number) & 1) == 1 ? follows("leader", TERM) : other);
                     assertEquals(2 * (Integer.bitCount(loyal) + 1) > followers + 1, check.confirms(claim(followers)));
                 }
+            }
+        }
+    }
+
+    @Test
+    void aWitnessSufficesOnlyAsAFollowerInThisTermThatCompletesAMajority() {
+        for (int followers = 1; followers < 7; followers++) {
+            Leadership claim = claim(followers);
+            assertEquals(2 * 2 > followers + 1, LeadershipCheck.suffices(Optional.of(new Witness("0", TERM)), claim));
+            assertFalse(LeadershipCheck.suffices(Optional.empty(), claim));
+            for (Witness other : List.of(
+                    new Witness("0", TERM - 1),
+                    new Witness("0", TERM + 1),
+                    new Witness("leader", TERM),
+                    new Witness("learner", TERM))) {
+                assertFalse(LeadershipCheck.suffices(Optional.of(other), claim));
             }
         }
     }

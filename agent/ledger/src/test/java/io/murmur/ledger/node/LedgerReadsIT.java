@@ -5,12 +5,21 @@ import static io.murmur.ledger.node.LedgerCluster.text;
 import static java.util.Objects.requireNonNull;
 import static java.util.function.Predicate.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.link.PeerLinks;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.link.SwarmTls;
+import io.murmur.ledger.link.Witness;
+import io.murmur.ledger.state.CommandBatch;
+import io.murmur.ledger.state.ShardCommand;
 import io.murmur.protocol.testing.TcpRelay;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,7 +52,7 @@ class LedgerReadsIT {
     @TempDir
     private Path folder = Path.of("");
 
-    private record Replaced(LedgerCluster cluster, Ledger deposed, List<String> others) {}
+    private record Replaced(LedgerCluster cluster, String name, Ledger deposed, List<String> others) {}
 
     private static LedgerSettings.Pacing electingAfter(Duration timeout) {
         return new LedgerSettings.Pacing(timeout, Duration.ofSeconds(30), Duration.ofHours(2), 1000);
@@ -161,6 +171,33 @@ class LedgerReadsIT {
         });
     }
 
+    @Test
+    @Tag("thorough")
+    void aDeposedLeaderServesOnlyAReadThatAFollowerSentInItsTerm() throws IOException {
+        replaceLeaderUnnoticed(it -> {
+            String follower = it.cluster.peer(it.others.getFirst()).id();
+            long term = shard(it.cluster, it.name).term();
+            it.cluster.stop(it.others.toArray(String[]::new));
+            try (PeerLinks links =
+                    new PeerLinks(new SwarmTls(() -> List.of(LedgerCluster.SECRET), LedgerIdentity.NONE).forClient())) {
+                it.cluster.await("a delayed read needs no round", () -> serves(it, links, new Witness(follower, term)));
+                assertFalse(serves(it, links, new Witness(follower, term + 1)));
+            }
+        });
+    }
+
+    private static boolean serves(Replaced it, PeerLinks links, Witness witness) {
+        ShardCommand get = new ShardCommand.Run(List.of(new LedgerStep.Get("k")));
+        PeerRequest request = new PeerRequest(
+                it.cluster.peer(it.name).id(),
+                it.cluster.status(it.name).ledger(),
+                0,
+                new PeerRequest.Submit(new CommandBatch(1, 1, List.of(get), List.of())));
+        return links.send("127.0.0.1:" + it.cluster.port(it.name), request, Optional.of(witness), Duration.ofSeconds(2))
+                .handle((reply, _) -> reply instanceof PeerReply.Answered)
+                .join();
+    }
+
     /**
      * Lets a leader miss an election and a write, as if it had paused. Its next heartbeat is half an hour away, and
      * nobody can connect to it, so it still believes that it leads when the test reads.
@@ -183,7 +220,7 @@ class LedgerReadsIT {
             restart(cluster, others.stream().filter(slow::contains).findAny().orElseThrow(), FAST);
             cluster.at(leader(cluster, others)).put("k", text("new")).join();
             assertEquals(LedgerStatus.Part.LEADER, shard(cluster, deposed).part());
-            test.accept(new Replaced(cluster, cluster.at(deposed), others));
+            test.accept(new Replaced(cluster, deposed, cluster.at(deposed), others));
         }
     }
 

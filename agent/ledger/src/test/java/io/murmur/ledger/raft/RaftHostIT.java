@@ -120,7 +120,7 @@ class RaftHostIT {
                 settings,
                 peer(port),
                 new SwarmTls(List::of, LedgerIdentity.NONE),
-                PeerLinks.service(_ -> new CompletableFuture<>()));
+                PeerLinks.service((_, _) -> new CompletableFuture<>()));
         host.listen();
         return host;
     }

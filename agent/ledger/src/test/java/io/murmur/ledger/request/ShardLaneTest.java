@@ -96,6 +96,22 @@ class ShardLaneTest {
     }
 
     @Test
+    void commandsFailAtTheirDeadlinesThoughNoResponseArrives() throws Exception {
+        ShardLane lane = new ShardLane(0, new Network(_ -> new CompletableFuture<>()), LONG);
+        var _ = lane.submit(ADD, RequestContext.within(Duration.ofHours(1)));
+        var answers = Stream.of(150, 0, 400)
+                .map(millis -> lane.submit(ADD, RequestContext.within(Duration.ofMillis(millis))))
+                .toList();
+        for (var answer : answers) {
+            Throwable failure = answer.handle((_, thrown) -> thrown).get();
+            assertEquals(
+                    LedgerException.Reason.UNAVAILABLE,
+                    LedgerException.of(failure).reason());
+        }
+        lane.close();
+    }
+
+    @Test
     void onlyAWriteThatWasSentHasAnUnknownOutcomeAndTheQueueIsBounded() {
         ShardLane lane = new ShardLane(0, new Network(_ -> new CompletableFuture<>()), LONG);
         ShardCommand heavy = new ShardCommand.Run(List.of(new LedgerStep.Put("k", Bytes.of(new byte[1 << 18]))));
