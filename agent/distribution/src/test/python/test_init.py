@@ -3,6 +3,7 @@
 import json
 import re
 import subprocess
+import sys
 import time
 from pathlib import Path
 from typing import ClassVar
@@ -52,11 +53,17 @@ class InitTest(WorkspaceTest):
         (size,) = re.findall(r"^\d+( spans at 5 of 5 agents)", readme, re.MULTILINE)
         self.assertIn(size, printed)
 
-        self.host("reader", init)
+        first = self.host("reader", init)
         other = self.host("friend", *join.replace("TOKEN", self.printed_command("reader")[1]).split())
         until(lambda: json.loads(self.murmur(other, "health", "--json"))["ready"])
         script = " && ".join(f"{self.launcher} {command}" for command in proving)
         self.assertIn("present = hello", run(*beside(other, "sh", "-c", script), env=self.home("friend")))
+
+        invite, job, jobs = re.findall(r"^murmur ([^#\n]*)", readme, re.MULTILINE)
+        token = self.murmur(first, *invite.split())
+        Path("agent.py").write_text("import signal\nsignal.pause()\n")
+        self.host("sandbox", *job.replace("TEAM_TOKEN", token).replace("python", sys.executable).split())
+        until(lambda: "sandbox" in self.murmur(first, *jobs.split()))
 
     def test_three_hosts_become_a_tree_with_passports(self) -> None:
         began = time.monotonic()
