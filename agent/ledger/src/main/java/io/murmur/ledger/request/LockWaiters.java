@@ -86,7 +86,6 @@ public final class LockWaiters {
         synchronized (this) {
             for (Poll poll : polls.values()) {
                 if (poll.granted != null && poll.granted.token(session).isPresent() && !poll.waiters.isEmpty()) {
-
                     next.add(Collections.min(poll.waiters, Comparator.comparingLong(Waiter::sinceNanos)));
                     poll.waiters.remove(next.getLast());
                 }
