@@ -231,8 +231,8 @@ async def map_put(c: Caller) -> Steps:
 
 
 async def service(c: Caller) -> Steps:
-    """Finds the nearest instance, among one for each 100 keys."""
-    ports = range(1, 1 + c.data.keys // 100)
+    """Finds the nearest instance, among one for each 100 keys. An agent takes at most 64."""
+    ports = range(1, 1 + min(c.data.keys // 100, 64))
     for port in ports:
         await eventually(partial(c.here.register, SERVICE, port))
     while True:
