@@ -3,6 +3,7 @@ package io.murmur.ledger.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.protocol.testing.Eventually;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -25,10 +26,10 @@ class PeriodicTasksTest {
             });
         }
         tasks.repeat("counting", -1, LedgerTrouble.Cause.DEGRADED, 250, others::incrementAndGet);
-        while (blockers.get() < 16 || others.get() < 100) {
+        Eventually.until(() -> {
             tasks.tick();
-            Thread.yield();
-        }
+            return blockers.get() >= 16 && others.get() >= 100;
+        });
         assertEquals(16, blockers.get());
         tasks.stop();
         gate.release(8);
