@@ -57,7 +57,7 @@ final class LeaderFinder implements ShardRoutes {
         });
     }
 
-    /** Reads the term anew for each attempt, since it must be from after the reads were requested. */
+    /** Reads the term for each attempt, since it must be from after the reads were requested. */
     private Optional<Witness> witness(int shard, LedgerPeer leader, PeerRequest.Body body) {
         return body instanceof PeerRequest.Submit(CommandBatch batch)
                         && !batch.needsEntry()
