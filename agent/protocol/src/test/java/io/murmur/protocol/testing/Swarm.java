@@ -22,6 +22,7 @@ import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -209,6 +210,18 @@ public final class Swarm {
         act(from, _ -> {
             local.now(nowNanos);
             local.openLink(address(to), member(to).id());
+        });
+    }
+
+    /** Makes an agent push an entry to a member until this interval's budget for entries is used up. */
+    public void exhaustBudget(int from, int to, Entry entry) {
+        MutableContext local = nodes.get(from).local;
+        act(from, _ -> {
+            local.now(nowNanos);
+            boolean sent = true;
+            while (sent) {
+                sent = local.send(address(to), new Message.Push(0, entry));
+            }
         });
     }
 
