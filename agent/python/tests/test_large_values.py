@@ -11,7 +11,7 @@ from subprocess import Popen
 
 import pytest
 
-from murmur import AsyncClient, Client, Delete, Entry, MurmurError, Put, Snapshot
+from murmur import AsyncClient, Client, Delete, Entry, MurmurError, Put, Snapshot, Unavailable
 from support import TIMEOUT, agent_process, eventually, lone_agent
 
 LARGE = "x" * 17_000
@@ -83,6 +83,14 @@ def test_health_counts_the_values_that_an_agent_lacks() -> None:
         writer.entries.put("prompt", LARGE)
         eventually(lambda: "values" in small.health().troubles)
         assert (small.health().missing_values, writer.health().missing_values) == (1, 0)
+
+
+def test_a_read_that_times_out_during_a_fetch_does_not_blame_the_agent(pair: Pair, name: str) -> None:
+    pair.write(name)
+    with Client(pair.api, timeout=1) as client, pair.writer_paused(), pytest.raises(Unavailable) as failure:
+        client.entries.get(name)
+    assert failure.value.kind == "timeout"
+    assert "may still be fetching" in str(failure.value)
 
 
 def test_a_list_names_an_unavailable_value_and_has_the_others(

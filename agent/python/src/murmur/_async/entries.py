@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Literal
 
 from .._wire import Document, Value, duration, escape, extend, present, query, read_document, to_bytes, to_json
-from ..errors import Conflict, NotFound
+from ..errors import Conflict, MurmurError, NotFound, Unavailable
 from ..proofs import SignedProof
 from ..state import Change, Delete, Entry, Put
 from ..writes import Batch
@@ -13,7 +13,7 @@ from .large import AsyncLargeWatch, AsyncListedValues
 from .pages import PAGE_SIZE, AsyncPages
 from .watch import AsyncCollectionFeed, AsyncWatch
 
-_FETCH_SECONDS = 5  # how long an agent waits for a large value that it lacks
+_FETCH_SECONDS = 5  # how long an agent waits for the next part of a large value
 
 
 class AsyncEntries:
@@ -48,6 +48,11 @@ class AsyncEntries:
                 return self._read(document, await connection.attempt("GET", target, b"", headers, timeout))
             except (Conflict, NotFound):
                 continue  # the large value was replaced between the two requests
+            except MurmurError as error:
+                if error.kind != "timeout":
+                    raise
+                message = f"the large value of {key!r} did not arrive in time; the agent may still be fetching it"
+                raise Unavailable(message, error.kind) from error.__cause__
         return None
 
     async def put(

@@ -226,9 +226,18 @@ final class AgentRequests implements Connection {
         return document(request(path), TIMEOUT.plus(wait));
     }
 
-    /** Sends a request and returns the raw response body. */
+    /** Reads a large value. The agent responds only once it has fetched all of it. */
     byte[] bytes(HttpRequest.Builder request, Duration timeout) {
-        HttpResponse<byte[]> response = send(request, timeout);
+        HttpResponse<byte[]> response;
+        try {
+            response = send(request, timeout);
+        } catch (AgentUnreachableException e) {
+            if (e.getCause() instanceof HttpTimeoutException cause && !(cause instanceof HttpConnectTimeoutException)) {
+                throw new AgentUnreachableException(
+                        "the large value did not arrive in time; the agent may still be fetching it", cause);
+            }
+            throw e;
+        }
         if (response.statusCode() != 200) {
             throw error(response);
         }

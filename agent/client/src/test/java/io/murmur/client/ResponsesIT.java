@@ -65,6 +65,17 @@ class ResponsesIT {
     }
 
     @Test
+    void aLargeValueThatTimesOutMayStillBeOnItsWay() {
+        server.createContext("/", _ -> {});
+        AgentRequests agent =
+                AgentRequests.to("127.0.0.1:" + server.getAddress().getPort());
+        MurmurException failure =
+                assertThrows(MurmurException.class, () -> agent.bytes(agent.request("/"), Duration.ofSeconds(2)));
+        assertTrue(failure.isTemporary());
+        assertTrue(String.valueOf(failure.getMessage()).contains("may still be fetching"), failure.toString());
+    }
+
+    @Test
     void aRequestCarriesTheCallersContextOrElseThatOfTheEnvironment() {
         respondingWith(200, "application/json", "{}");
         Map<String, String> current = new HashMap<>(Map.of("traceparent", parent(2, 2), "tracestate", "c=d"));
