@@ -128,7 +128,10 @@ class TreeMembersIT {
                 QueryDocument.class);
     }
 
-    /** A query first counts its recipients with a gather, and does not know their number if that is partial. */
+    /**
+     * A query first counts its recipients with a gather, and does not know their number if that is partial. Even in a
+     * settled tree, an input that has waited for a second makes it so, and no earlier check can rule that out.
+     */
     private static QueryDocument countedQuery(String where) throws Exception {
         return Eventually.read(
                 () -> query("?within=20s&where=" + where),
