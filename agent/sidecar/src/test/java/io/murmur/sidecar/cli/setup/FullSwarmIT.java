@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Lifecycle;
-import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Requests;
@@ -96,17 +95,16 @@ class FullSwarmIT {
         assertEquals("value", CommandRun.soon(small, "get", "later").strip());
     }
 
-    /** An agent collects nothing in its first minute. */
+    /** An agent collects nothing in its first minute. Later, it collects before it is nine tenths full. */
     @Test
     void doctorNamesTheMemberThatShortensTheHorizon() throws Exception {
         Sidecar small = join("small", "128KiB");
         Requests api = Requests.to(ada);
-        Eventually.until(() -> {
+        while (small.node().view().state().fill() <= 0.9
+                && small.node().troubles().reason(Trouble.HORIZON).isEmpty()) {
             api.put("/v1/entries/app/" + keys, "x");
             api.delete("/v1/entries/app/" + keys++);
-            State state = small.node().view().state();
-            return state.limits().fill(state.size(), state.bytes()) > 0.9;
-        });
+        }
 
         TestSwarm.awaitTrouble(small, Trouble.HORIZON, "lack of room");
 
