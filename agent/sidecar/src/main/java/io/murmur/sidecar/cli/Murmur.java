@@ -20,6 +20,7 @@ import io.murmur.sidecar.cli.authority.RequestCommand;
 import io.murmur.sidecar.cli.authority.RevocationsCommand;
 import io.murmur.sidecar.cli.authority.RevokeCommand;
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.CommandGroup;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Output;
@@ -93,6 +94,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The root command. To add a command, list it in {@link #COMMANDS}. */
 @Command(
@@ -255,13 +257,15 @@ public final class Murmur implements Runnable {
     }
 
     private static int parseAndRun(Output out, Output err, boolean ownsProcess, String[] arguments) {
-        CommandLine line = IntegerConverters.register(commandLineFor(arguments))
+        CommandLine line = IntegerConverters.register(
+                        new LeadingArguments(arguments).register(commandLineFor(arguments)))
                 .registerConverter(Path.class, InputFile::path)
                 .setOut(out)
                 .setErr(err)
                 .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)) // Output would escape the colour codes
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setParameterExceptionHandler((error, _) -> misused(err, error))
                 .setExecutionStrategy(parsed -> {
                     if (ownsProcess && isWatch(parsed)) {
                         StandardOutput.exitWhenReaderIsGone();
@@ -313,6 +317,21 @@ public final class Murmur implements Runnable {
         err.print("murmur: ");
         failure.lines().forEach(err::println);
         return failure.code();
+    }
+
+    /** The help would push the error off the screen, so only a command that lacks its subcommand prints it. */
+    private static int misused(Output err, ParameterException error) {
+        CommandLine command = error.getCommandLine();
+        int code = failed(err, Failure.misuse(String.valueOf(error.getMessage())));
+        if (UnmatchedArgumentException.printSuggestions(error, err)) {
+            return code;
+        }
+        if (command.getCommand() instanceof Murmur || command.getCommand() instanceof CommandGroup) {
+            command.usage(err, command.getColorScheme());
+        } else {
+            err.println("Run `" + command.getCommandSpec().qualifiedName() + " --help` for usage.");
+        }
+        return code;
     }
 
     private static int unwritable(Output err, OutputException e) {

@@ -69,6 +69,30 @@ class MurmurIT {
     }
 
     @Test
+    void anOptionBeforeASubcommandAppliesToIt() {
+        String api = CommandRun.api(SWARM.agents().getFirst());
+        assertEquals("3", CommandRun.succeed("counter", "--api", api, "add", "leading", "3"));
+        assertContains("\"value\":3", CommandRun.succeed("counter", "--json", "--api=" + api, "get", "leading"));
+    }
+
+    @Test
+    void anOptionBeforeASubcommandThatLacksItIsRejected() {
+        assertContains(
+                "--limit", run("jobs", "--limit", "1", "stop", "--team", "a").expectError(2));
+    }
+
+    @Test
+    void aUsageErrorIsNotFollowedByTheHelp() {
+        assertEquals(
+                List.of("Run `murmur counter add --help` for usage."),
+                run("counter", "add", "leading", "1.5")
+                        .expectError(2)
+                        .lines()
+                        .skip(1)
+                        .toList());
+    }
+
+    @Test
     void getPrintsALargeValueInFull() {
         String large = "long ".repeat(8_000);
         ok("put", "large", large);

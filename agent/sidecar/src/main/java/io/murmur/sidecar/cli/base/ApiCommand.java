@@ -71,19 +71,11 @@ public abstract class ApiCommand extends CliCommand {
 
     private synchronized Client client(String address) {
         Client client = new Client(address, token(), authorities == null ? authorities(System.getenv()) : authorities);
-        if (isTraced()) {
+        if (traced) {
             trace = trace == null ? CommandTrace.start(System.getenv()) : trace;
             tracedClient = client;
         }
         return client.tracedBy(trace);
-    }
-
-    /** The option may also precede a subcommand. */
-    private boolean isTraced() {
-        return traced
-                || (spec.parent() != null
-                        && spec.parent().userObject() instanceof ApiCommand parent
-                        && parent.isTraced());
     }
 
     /** Lets a child process continue the trace that {@code --trace} asks for. */
