@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.admission;
 
 import io.murmur.config.Config;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.api.Feature;
@@ -34,7 +35,7 @@ public final class OwnCredentials implements Feature {
         this.name = PublishedIndex.name(Passports.key(node.publicKey(), new Hasher()));
         this.tasks = List.of(
                 Feature.every(1, this::publish),
-                Feature.every(RevocationEntries.RECONCILE_SECONDS, () -> entries.reconcile(node)));
+                Feature.every(RevocationEntries.RECONCILE_SECONDS, () -> republish(entries)));
         writeRequest(node.config(), store, admission.reload() != null);
         entries.restore(node.view().state());
         admission.authorities().addListener(entries::reread);
@@ -55,6 +56,13 @@ public final class OwnCredentials implements Feature {
             var _ = passport.votes() || (!delegated && isNeeded)
                     ? publisher.publish(name, passport.encode(), Lifetime.FOREVER)
                     : publisher.withdraw(name);
+        }
+    }
+
+    /** No peer accepts the writes of a revoked agent, which would report them as lost when it stops. */
+    private void republish(RevocationEntries entries) {
+        if (admission.checkSelf() != Refusal.REVOKED) {
+            entries.reconcile(node);
         }
     }
 

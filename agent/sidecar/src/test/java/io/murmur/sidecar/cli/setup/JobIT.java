@@ -203,6 +203,21 @@ class JobIT {
     }
 
     @Test
+    @Tag("slow")
+    void aRevokedJobThatWroteNothingReportsNoLoss() throws Exception {
+        Program job = job("ephemeral", Map.of("MURMUR_API_DRAIN", "1s"), WAIT, "--name=bad");
+        awaitApi(job);
+
+        CommandRun.soon(issuer(), "expel", "bad", "--grace=0s", "--key", at("authority.key"));
+        job.await(
+                "its isolation",
+                () -> job.log().contains("revoked") && job.log().contains("is dead"));
+        Files.createFile(folder.resolve("go"));
+
+        assertEquals(0, job.awaitExit(), job.log());
+    }
+
+    @Test
     @Tag("thorough")
     void aPlainEphemeralAgentEnrolsWithoutAFile() throws Exception {
         Config ada = issuer().node().config();
