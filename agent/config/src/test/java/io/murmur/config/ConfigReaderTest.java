@@ -188,7 +188,14 @@ class ConfigReaderTest {
 
     @Test
     void reportsMalformedYamlWithItsPosition() {
-        assertTrue(problem("gossip: [1,\n").startsWith("test.yaml:1:11: not YAML"), problem("gossip: [1,\n"));
+        Map<String, String> positions = Map.of(
+                "gossip: [1,\n", "2:1",
+                "gossip:\n  fanout: 2\n\n# a comment\n\tinterval: 1s\n", "5:1",
+                "gossip:\n  fanout: 2\n\n@agent: 1\n", "4:1",
+                "gossip:\n    fanout: 2\n\n  interval: 1s\n", "4:3",
+                "agent:\n  name: \"ada\ngossip:\n  fanout: 2\n", "2:9");
+        positions.forEach(
+                (text, at) -> assertTrue(problem(text).startsWith("test.yaml:" + at + ": not YAML"), problem(text)));
         assertTrue(problem("gossip:\n  fanout: 1\n  fanout: 2\n").contains("test.yaml:3"));
         assertTrue(problem("- a\n- b\n").contains("expected keys and values"));
     }

@@ -20,7 +20,7 @@ final class ConfigurationPage {
                 MURMUR_GOSSIP_FANOUT=4 ./murmur agent --config murmur.yaml
 
             * Durations are written as `200ms`, `1.5s`, `10m`, `1h` or `1d`, sizes as `1200B`, `16KiB` or `4MiB`. Lists in variables are comma-separated.
-            * An unknown key or a value out of range prevents the agent from starting. The error gives the position and the expected value.
+            * An unknown key, a YAML alias or a value out of range prevents the agent from starting. The error gives the position and the expected value. A key without a value keeps its default.
             * Some settings constrain each other. Each range below applies when all other settings have their defaults.
             * `./murmur reload` applies the settings marked **live** to [a running agent](../operate/operations.md#change-settings). All others require a restart.
             * All agents of a swarm should have the same sections `swarm`, `gossip`, `membership`, `tree` (except `tree.priority`) and `limits`,

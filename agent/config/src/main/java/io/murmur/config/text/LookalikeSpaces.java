@@ -24,7 +24,7 @@ public final class LookalikeSpaces {
                 .mapToInt(Mark::line)
                 .max()
                 .orElse(0);
-        // The parser reports a syntax error at the last valid token, which may be lines before the cause.
+        // A syntax error is reported where its token starts, which may be lines before the cause.
         boolean malformed =
                 problems.stream().anyMatch(problem -> problem.message().startsWith("not YAML"));
         List<String> lines =

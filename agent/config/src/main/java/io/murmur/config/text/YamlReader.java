@@ -20,6 +20,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.scanner.ScannerException;
 
 /** Parses one YAML document into a {@link Yaml} tree. Duplicate keys and further documents are errors. */
 public final class YamlReader {
@@ -52,8 +54,7 @@ public final class YamlReader {
 
     /** Parses YAML. An empty document is an empty mapping. */
     public Yaml read(String text) throws ConfigException {
-        JsonFactory yaml = new YAMLFactory().configure(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, resolvesAliases);
-        return text.isBlank() ? new Mapping(Map.of(), new Mark(file, 1, 1)) : read(yaml, "YAML", text);
+        return text.isBlank() ? new Mapping(Map.of(), new Mark(file, 1, 1)) : read(new YAMLFactory(), "YAML", text);
     }
 
     /** Parses JSON, and falls back to YAML. The YAML parser alone rejects some valid JSON, such as tab indentation. */
@@ -81,8 +82,7 @@ public final class YamlReader {
             }
             return document instanceof Null ? new Mapping(Map.of(), document.at()) : document;
         } catch (JsonProcessingException e) {
-            Mark at = e.getLocation() == null ? new Mark(file, 0, 0) : mark(e.getLocation());
-            throw error(at, "", "not " + formatName + ": " + withoutPosition(e.getOriginalMessage()));
+            throw error(mark(e), "", "not " + formatName + ": " + withoutPosition(e.getOriginalMessage()));
         } catch (IOException e) {
             throw new IllegalStateException("cannot read from a string", e);
         }
@@ -160,6 +160,17 @@ public final class YamlReader {
 
     private Mark mark(JsonParser parser) {
         return mark(parser.currentTokenLocation());
+    }
+
+    /** Jackson locates a syntax error at the last valid token, which can be lines before its cause. */
+    private Mark mark(JsonProcessingException error) {
+        if (error.getCause() instanceof MarkedYAMLException yaml) {
+            // A quote that is never closed is a problem only at the end of the file, so name where the token starts.
+            boolean isInToken = yaml instanceof ScannerException && yaml.getContextMark() != null;
+            var at = isInToken ? yaml.getContextMark() : yaml.getProblemMark();
+            return new Mark(file, at.getLine() + 1, at.getColumn() + 1);
+        }
+        return error.getLocation() == null ? new Mark(file, 0, 0) : mark(error.getLocation());
     }
 
     private Mark mark(JsonLocation location) {
