@@ -91,7 +91,7 @@ public final class Scalars {
             case "boolean" -> "true or false";
             case "ConfigDuration" -> "a duration such as 200ms, 5s or 1h";
             case "AutoDuration" -> "a duration such as 200ms, 5s or 1h, or auto";
-            case "Size" -> "a size such as 1200B, 16KiB or 4MiB";
+            case "Size" -> "a size in whole units, such as 1200B, 16KiB or 4MiB";
             case "HostPort" -> "host:port";
             case "Tags" -> "tags such as role=worker,rack=r7";
             default -> "text";

@@ -23,7 +23,8 @@ public record Size(long bytes) {
     public static Size parse(String text) {
         Matcher matcher = TEXT.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("not a size: " + text + "; use KiB, MiB or GiB, as in 32MiB");
+            throw new IllegalArgumentException(
+                    "not a size: " + text + "; use a whole number of KiB, MiB or GiB, as in 32MiB");
         }
         long unit = switch (matcher.group(2).toLowerCase(Locale.ROOT)) {
             case "kib" -> KIB;

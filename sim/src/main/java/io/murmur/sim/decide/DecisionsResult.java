@@ -1,5 +1,6 @@
 package io.murmur.sim.decide;
 
+import io.murmur.config.text.Formats;
 import java.util.List;
 import java.util.Map;
 
@@ -39,7 +40,8 @@ public record DecisionsResult(
     @Override
     public String why() {
         return isPassed()
-                ? "%,d of %,d questions got a result, in %,d blocks".formatted(results, questions, blocks)
+                ? "%,d of %,d questions got a result, in %s"
+                        .formatted(results, questions, Formats.count(blocks, "block"))
                 : violations.getFirst();
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sim.report;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sim.decide.RunResult;
 import io.murmur.sim.decide.VotingPlan;
 import io.murmur.sim.decide.VotingResult;
@@ -77,8 +78,8 @@ public final class VotingReport {
         out.printf("%-12s %s%n", result.isDecided() ? "decided" : "not decided", result.why());
         out.printf(
                 Locale.ROOT,
-                "took         %d rounds, %.2f s of virtual time, %,.0f datagrams per voter%n",
-                result.rounds(),
+                "took         %s, %.2f s of virtual time, %,.0f datagrams per voter%n",
+                Formats.count(result.rounds(), "round"),
                 result.seconds(),
                 result.datagrams());
         printViolations(out, result);

@@ -83,7 +83,9 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
         DecisionsFile file = read();
         Set<TroubleKind> troubles = troubles(file.troubles());
         DecisionSettings usual = troubles.isEmpty() ? DecisionSettings.LOCAL : DecisionsPlan.SHORT_MEMORY;
-        List<DecisionsFault> faults = file.faults().stream().map(this::fault).toList();
+        List<DecisionsFault> faults = IntStream.range(0, file.faults().size())
+                .mapToObj(index -> fault(file.faults().get(index), "faults[" + index + "]"))
+                .toList();
         requireReplacedForks(faults);
         return new DecisionsPlan(
                 voters(),
@@ -174,6 +176,14 @@ public final class DecisionsScenarioReader extends KeyBinder<DecisionsFile> {
                         batch.answers(),
                         batch.answerAfter(),
                         batch.cancelAfter().orElse(QuestionBatch.NEVER)));
+    }
+
+    private DecisionsFault fault(DecisionsFile.Item item, String path) {
+        try {
+            return fault(item);
+        } catch (IllegalArgumentException invalid) {
+            throw invalid(path, String.valueOf(invalid.getMessage()));
+        }
     }
 
     private DecisionsFault fault(DecisionsFile.Item item) {

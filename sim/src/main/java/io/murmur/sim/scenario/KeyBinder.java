@@ -61,8 +61,13 @@ class KeyBinder<R extends Record> extends Binder {
 
     /** Returns the error to throw if a value that has been read, such as {@code liars[0]}, is not {@code what}. */
     final ScenarioException error(String path, String what) {
+        return invalid(path, "expected " + what);
+    }
+
+    /** Returns an error at the position of a value that has been read. */
+    final ScenarioException invalid(String path, String message) {
         Yaml.Mark at = Objects.requireNonNull(marksByPath.get(path));
-        return file.error(List.of(new ConfigProblem(at, path, "expected " + what)));
+        return file.error(List.of(new ConfigProblem(at, path, message)));
     }
 
     /** Returns the value of a top-level key. */

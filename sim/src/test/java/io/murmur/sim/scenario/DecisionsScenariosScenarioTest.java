@@ -158,6 +158,7 @@ class DecisionsScenariosScenarioTest {
             faults: [{kind: crash}]                                          | expected agents
             faults: [{kind: partition, agents: v0}]                          | expected to
             faults: [{kind: restore, agents: v0, copy: 2s, from: 1s, to: 3s}] | no later than from
+            faults: [{kind: crash, agents: v0, from: 5s, to: 1s}]            | 1:10: faults[0]: a period must end
             faults: [{kind: load, agents: v0, share: 1}]                     | a share below 1
             faults: [{kind: fork, agents: v0, from: 1s, to: 3s}]             | needs an earlier replace
             {observers: 0, faults: [{kind: replace, agents: observers}]}     | there are no observers

@@ -173,8 +173,10 @@ public record Parameter(
                     && duration.compareTo(max) <= 0) {
                 return duration;
             }
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            // rejected below
+        } catch (IllegalArgumentException e) {
+            throw ApiException.badRequest(name + " must be " + values + ", with one unit, as in 90s");
+        } catch (ArithmeticException e) {
+            // out of range
         }
         throw invalid();
     }

@@ -61,7 +61,7 @@ public final class CapacityCommand extends ApiCommand {
         try {
             return Size.parse(size).bytes();
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw Failure.misuse(size + " is not a size: use KiB, MiB or GiB, as in 32MiB");
+            throw Failure.misuse(size + " is not a size: use a whole number of KiB, MiB or GiB, as in 32MiB");
         }
     }
 }

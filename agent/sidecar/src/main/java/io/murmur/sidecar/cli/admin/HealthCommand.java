@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.config.text.Formats;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
@@ -21,7 +22,8 @@ public final class HealthCommand extends ApiCommand {
 
     private static void print(HealthDocument health, PrintWriter out) {
         String state = health.lifecycle().equals("ready") && !health.ready() ? "not ready" : health.lifecycle();
-        out.println(state + ", " + health.members() + " members, " + health.entries() + " entries");
+        out.println(state + ", " + Formats.count(health.members(), "member") + ", " + health.entries()
+                + (health.entries() == 1 ? " entry" : " entries"));
         if (health.missingValues() > 0) {
             out.println("large values missing: " + health.missingValues());
         }
