@@ -178,9 +178,11 @@ class JobsTest(WorkspaceTest):
         print(f"first call of the first {count} jobs: {first * 1000:.0f} ms; of the last: {last * 1000:.0f} ms")
         if JOBS < 200 or (self.murmur.parents[1] / "runtime").exists():
             return []  # too few for a comparison, or the times of a JVM's start
+        # In a short run, every job that has ended is still listed, so the last ones join a larger swarm than the first.
+        is_long = outcomes[-1].ended_at - outcomes[0].ended_at >= STEADY_SECONDS
         return [
             *(["the median time to the first call is above 500 ms"] if median(called) >= 0.5 else []),
-            *(["the last jobs start more slowly than the first"] if last > 1.25 * first else []),
+            *(["the last jobs start more slowly than the first"] if is_long and last > 1.25 * first else []),
         ]
 
     def check_growth(self, outcomes: list[Outcome], samples: list[Sample], start: float) -> list[str]:
