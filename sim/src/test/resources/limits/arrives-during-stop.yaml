@@ -1,5 +1,5 @@
 # Violates: a leaving agent hands over
-# docs/operate/guarantees.md: It neither confirms nor hands over what arrives during its stop
+# docs/operate/guarantees.md: A leaving agent neither confirms nor hands over entries that still reach it
 agents: 6
 bootstrap: seeds
 topology: hierarchical

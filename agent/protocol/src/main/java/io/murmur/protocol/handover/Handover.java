@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Has a peer save everything that a leaving agent has. An agent with nothing new needs one round trip, and a job whose
- * writes are saved needs none.
+ * Has a peer save everything that an agent has when it begins to leave. An agent with nothing new needs one round trip,
+ * and a job whose writes are saved needs none.
  */
 public final class Handover extends Confirmation {
     /** An agent with nothing new gives up once its live peers have been silent for this long. */
